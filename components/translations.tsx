@@ -1,12 +1,15 @@
 'use client';
 
-import { createContext, use, useMemo, useSyncExternalStore } from 'react';
+import { createContext, use, useCallback, useMemo, useSyncExternalStore } from 'react';
 
 import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import { createTranslator } from '#lib/messages/translator.ts';
 import type { Catalog, Translate } from '#lib/messages/translator.ts';
+import { memberName } from '#lib/model/clusters/member-name.ts';
+import { namesBy, NO_TITLES } from '#lib/model/titles.ts';
+import type { NameOf, Titles } from '#lib/model/titles.ts';
 
 /** Only the reader's language is loaded. Until it is there, the page shows the server's HTML. */
 const LOADERS: Readonly<Record<Lang, () => Promise<{ readonly default: Catalog }>>> = {
@@ -25,11 +28,12 @@ const catalogOf = (lang: Lang): Promise<Catalog> => {
 
 interface Translations {
   readonly lang: Lang;
+  readonly nameOf: NameOf;
   readonly translate: Translate;
   /** Names the day of times on other days than the given one. */
   readonly translatorFor: (day: Date) => Translate;
   /** Translates the server's sentences again, in the user's calendar and time zone. */
-  readonly write: (text: TextDto) => string;
+  readonly write: (text: TextDto, nameOf?: NameOf) => string;
 }
 
 const TranslationsContext = createContext<Translations | null>(null);
@@ -49,9 +53,10 @@ export const LangProvider = ({ value: lang, children }: { value: Lang; children:
     const translateToday = today === null ? null : translatorFor(new Date(today));
     return {
       lang,
+      nameOf: namesBy(NO_TITLES),
       translate: createTranslator(lang, catalog),
       translatorFor,
-      write: (text) => translateToday?.(text) ?? text.text,
+      write: (text, nameOf) => translateToday?.(text, nameOf) ?? text.text,
     };
   }, [lang, catalog, today]);
   return <TranslationsContext value={translations}>{children}</TranslationsContext>;
@@ -62,6 +67,60 @@ const useContextTranslations = (): Translations => {
   if (translations === null) throw new Error('translations need a LangProvider');
   return translations;
 };
+
+/** Names things otherwise in all sentences below it. @param change must keep its identity while it means the same */
+const Renamed = ({ change, children }: { change: (outer: NameOf) => NameOf; children: React.ReactNode }) => {
+  const outer = useContextTranslations();
+  const inner = useMemo((): Translations => {
+    const nameOf = change(outer.nameOf);
+    const named =
+      (translate: Translate): Translate =>
+      (text, given = nameOf) =>
+        translate(text, given);
+    return {
+      lang: outer.lang,
+      nameOf,
+      translate: named(outer.translate),
+      translatorFor: (day) => named(outer.translatorFor(day)),
+      write: (text, given = nameOf) => outer.write(text, given),
+    };
+  }, [outer, change]);
+  return <TranslationsContext value={inner}>{children}</TranslationsContext>;
+};
+
+/** Shows titles instead of ids. */
+export const TitlesProvider = ({ value, children }: { value: Titles; children: React.ReactNode }) => (
+  <Renamed change={useCallback(() => namesBy(value), [value])}>{children}</Renamed>
+);
+
+/** For a page, panel or row about one cluster: its members are named without it. */
+export const WithinCluster = ({
+  id,
+  members,
+  children,
+}: {
+  id: string;
+  members: readonly string[];
+  children: React.ReactNode;
+}) => {
+  const joined = members.join('\n');
+  const change = useCallback(
+    (outer: NameOf): NameOf => {
+      const all = new Set(joined.split('\n'));
+      return (kind, name) => {
+        const shown = outer(kind, name);
+        return shown === name && (kind === 'node' || (kind === 'subject' && all.has(name)))
+          ? memberName(id, name, all)
+          : shown;
+      };
+    },
+    [id, joined],
+  );
+  return <Renamed change={change}>{children}</Renamed>;
+};
+
+/** Returns a function that gives the text to show for an id. Messages do that by themselves. */
+export const useNameOf = (): NameOf => useContextTranslations().nameOf;
 
 export const useLang = (): Lang => useContextTranslations().lang;
 
@@ -80,7 +139,13 @@ export const useTranslations = () => {
 };
 
 /** Renders the server's sentences in the user's calendar and time zone, and unchanged until hydration. */
-export const useText = (): Translations['write'] => useContextTranslations().write;
+export const useText = (): ((text: TextDto) => string) => {
+  const { write } = useContextTranslations();
+  return useCallback((text) => write(text), [write]);
+};
+
+/** The same, for a caller that writes the names itself. */
+export const useTextWithNames = (): Translations['write'] => useContextTranslations().write;
 
 /** For texts that aren't about today: names the day of times on other days than the given one. */
 export const useTranslatorFor = (): Translations['translatorFor'] => useContextTranslations().translatorFor;

@@ -70,10 +70,10 @@ test('by keyboard, an address is entered on the start page, detected, monitored,
   await openPage(page, product.url);
   await expect(page.getByRole('textbox', { name: 'Address' })).toBeFocused();
   await page.keyboard.type(address);
-  await expect(page.getByRole('radio', { name: /Metrics endpoint, every 15 s/ })).toBeChecked();
+  await expect(page.getByRole('radio', { name: /Metrics endpoint/ })).toBeChecked();
   await page.keyboard.press('Tab');
   await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('radio', { name: /HTTP check, every second/ })).toBeChecked();
+  await expect(page.getByRole('radio', { name: /HTTP check/ })).toBeChecked();
   await page.keyboard.press('Tab');
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('web');
@@ -120,7 +120,7 @@ test('a running Prometheus is added by URL: its targets are scraped, and can be 
   await expect(page.getByText(/Prometheus \d+\.\d+.*2 targets/)).toBeVisible();
   await expect(page.getByTestId('scraped')).toContainText(exported);
   expect(await seriousFaultsOf(page)).toEqual([]);
-  await page.getByRole('textbox', { name: 'Name' }).fill('prom');
+  await page.getByRole('textbox', { name: 'ID', exact: true }).fill('prom');
   await page.getByRole('button', { name: 'Start monitoring' }).press('Enter');
   await expect(page.getByRole('link', { name: 'prom/web', exact: true })).toBeVisible();
   await openPage(page, `${product.url}/settings/targets`);

@@ -57,7 +57,7 @@ test('a cluster, checks and a host appear as what they are, under their given na
   await field('Client certificate').fill(cert);
   await field('Client key').fill(key);
   await page.getByLabel('Also keep the metrics').check();
-  await field('Name').fill('orders');
+  await field('ID').fill('orders');
   await page.getByRole('button', { name: 'Start monitoring' }).click();
   await page.locator(`[data-own-target="${shop.address}"]`).getByRole('button', { name: 'Edit' }).click();
   await page.getByLabel('Depends on').selectOption('orders');

@@ -159,7 +159,7 @@ test('a health endpoint behind a token is added in at most six actions', async (
 
 test('a check is renamed, gets a header and conditions, is paused, and comes back after its removal', async () => {
   await edit(shop, async () => {
-    await field('Name').fill('shop');
+    await field('ID').fill('shop');
     await page.getByLabel('Interval (s)').fill('2');
     await field('Zone').fill('east');
     await page.getByText('Method and conditions').click();

@@ -19,7 +19,7 @@ export const LAYERS: readonly Layer[] = [
   ...pure('systems', 'detection', 'diagnosis', 'infrastructure', 'alerting', 'incidents', 'maintenance'),
   ...effectful('ingest', 'observers'),
   ...pure('traces', 'logs', 'dashboards', 'replicas'),
-  ...effectful('data-folder', 'status', 'embeds', 'status-pages'),
+  ...effectful('data-folder', 'titles', 'status', 'embeds', 'status-pages'),
   ...pure('sites'),
   ...effectful('settings', 'targets', 'engine', 'view', 'pages'),
 ];

@@ -346,6 +346,10 @@ export const storeEverything = async (client: Client, folder: string): Promise<S
   }
   for (const [route, store] of Object.entries(OTHERS)) if (has(route)) reads.push(...(await store(client)));
   if (JSON.stringify(paths).includes('"writeRequest"')) reads.push(...(await storeChecks(client)));
+  if (has('titles')) {
+    await client.text('PUT /api/titles', { kind: 'host', id: 'db1', title: '数据库' });
+    reads.push(['/api/titles', 'titles host db1']);
+  }
   if (has('traces')) reads.push(...(await storeTraces(client, folder)));
   if (has('logs')) reads.push(...(await storeLogs(client, folder)));
   if (has('dashboards')) reads.push(...(await storePanels(client)));

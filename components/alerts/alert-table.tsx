@@ -3,8 +3,7 @@ import { useState } from 'react';
 
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useGivenName } from '#components/summary/use-names.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import { valueText } from '#lib/view/format/number.ts';
 
@@ -121,7 +120,7 @@ const Row = ({ alert, opened, isFolded = false }: RowProps) => {
   const muted = state === 'suppressed' || state === 'resolved' ? 'text-ink-3' : '';
   const shown: Shown = {
     alert,
-    where: useGivenName()(whereOf(alert)),
+    where: useNameOf()('subject', whereOf(alert)),
     value: valueText(alert.value),
     fired24h,
     isRestless: fired24h > 3,
@@ -262,7 +261,7 @@ const Phone = ({ alert, opened }: RowProps) => {
         )}
       </span>
       <span className="col-span-2 col-start-2 text-12 text-ink-3">
-        {useGivenName()(whereOf(alert))} · {clock(alert.since)} · <Elapsed alert={alert} />
+        {useNameOf()('subject', whereOf(alert))} · {clock(alert.since)} · <Elapsed alert={alert} />
         {alert.acknowledgement !== null && (
           <>
             {' · '}

@@ -8,6 +8,7 @@ import { OwnerName } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
 import { Failure, Loading, LoadingChart } from '#components/shell/failure.tsx';
 import { incidentHref } from '#components/shell/hrefs.ts';
@@ -111,7 +112,7 @@ const useByCluster = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
       const summary = cluster?.verdict.summary;
       return {
         id: id ?? 'none',
-        title: id === null ? t('alerts.no-cluster') : (cluster?.name ?? id),
+        title: id === null ? t('alerts.no-cluster') : <Name kind="cluster" id={id} />,
         note: summary && <Sentences texts={[summary.title, ...summary.cause.slice(0, 1)]} />,
         alerts: members,
       };
@@ -219,7 +220,11 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
       if (alert !== undefined && !isPast && mayChangeAlerts([alert])) setSilenced(matchersFor([alert]));
     },
   });
-  const matches = useMemo(() => alertFilter(query, data.externalLabels), [query, data.externalLabels]);
+  const { titles } = useSnapshot().naming;
+  const matches = useMemo(
+    () => alertFilter(query, data.externalLabels, titles),
+    [query, data.externalLabels, titles],
+  );
   const alerts = page.alerts
     .map((alert) => ({ ...alert, cluster: alert.cluster ?? alert.clusters[0] ?? null }))
     .filter(matches);

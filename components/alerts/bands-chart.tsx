@@ -3,20 +3,23 @@ import { useId } from 'react';
 import { CursorChart, CursorMark, useCursor } from '#components/charts/cursor.tsx';
 import { Hatch } from '#components/charts/legend.tsx';
 import { EventMarks } from '#components/charts/event-marks.tsx';
+import { labelColumn } from '#components/charts/label-column.ts';
 import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
-import { useShortNames } from '#components/marks/short-name.tsx';
+import { Name, useShortNames } from '#components/marks/short-name.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Band, BandLane, Bands } from './use-bands.ts';
 
 const NARROW = 640;
-const LEFT = 296;
+const LEAST_COLUMN = 148;
+/** On a phone, a name shares its line with the rule. */
+const NARROW_CHARS = 34;
 const TOP = 28;
 const MARK_Y = 14;
 const FILL = {
@@ -77,23 +80,35 @@ export const BandsChart = ({ bands, spanMs }: { bands: Bands; spanMs: Ms }) => {
   const [box, width] = useWidth<HTMLDivElement>();
   const cursor = useCursor();
   const isNarrow = width < NARROW;
-  const rules = useShortNames(
-    bands.lanes.map(({ rule }) => rule),
-    22,
+  const nameOf = useNameOf();
+  const ruleNames = bands.lanes.map(({ rule }) => rule);
+  const ofRules = labelColumn(ruleNames, width / 2, LEAST_COLUMN);
+  const ofPlaces = labelColumn(
+    bands.lanes.map((lane) => nameOf('subject', whereOf(lane))),
+    width,
+    LEAST_COLUMN,
   );
-  const places = useShortNames(bands.lanes.map(whereOf), 20);
+  const left = ofRules.widthPx + ofPlaces.widthPx;
+  const rules = useShortNames(ruleNames, ofRules.maxChars + 2);
+  const places = useShortNames(
+    bands.lanes.map(whereOf),
+    isNarrow ? NARROW_CHARS : ofPlaces.maxChars,
+    'subject',
+  );
   const row = isNarrow ? 32 : 20;
   const scale = timeScale(
     end - spanMs,
     end,
-    isNarrow ? 1 : LEFT,
-    Math.max(LEFT + 1, width - (isNarrow ? 1 : 34)),
+    isNarrow ? 1 : left,
+    Math.max(left + 1, width - (isNarrow ? 1 : 34)),
   );
   const bottom = TOP + row * bands.lanes.length + 4;
   const at = cursor.at ?? end - 1;
   const labelled = bands.lanes.flatMap((lane) => {
     const band = bandAt(lane, at);
-    return band === undefined ? [] : [`${lane.rule} ${whereOf(lane)} ${t(codeOf(lane, band))}`];
+    return band === undefined
+      ? []
+      : [`${lane.rule} ${nameOf('subject', whereOf(lane))} ${t(codeOf(lane, band))}`];
   });
   const said = t('alerts.at', {
     time: clock(at),
@@ -154,7 +169,7 @@ export const BandsChart = ({ bands, spanMs }: { bands: Bands; spanMs: Ms }) => {
                 {!isNarrow && (
                   <text
                     data-name={whereOf(lane)}
-                    x={LEFT - 12}
+                    x={left - 12}
                     y={y + 4}
                     textAnchor="end"
                     fontSize="11"
@@ -195,7 +210,9 @@ export const BandsTable = ({ bands }: { bands: Bands }) => {
             lane.bands.map((band) => (
               <tr key={`${lane.id} ${band.from}`}>
                 <td>{lane.rule}</td>
-                <td>{whereOf(lane)}</td>
+                <td>
+                  <Name kind="subject" id={whereOf(lane)} />
+                </td>
                 <td>{t(codeOf(lane, band))}</td>
                 <td>{clock(band.from)}</td>
                 <td>{band.to >= now ? '–' : clock(band.to)}</td>

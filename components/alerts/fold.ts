@@ -1,8 +1,7 @@
 import { useCallback } from 'react';
 
 import { useSnapshot } from '#components/shell/live.ts';
-import { useNames } from '#components/summary/use-names.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import { sharedPlace } from '#lib/diagnosis/incidents/places.ts';
 
@@ -31,7 +30,7 @@ export const folded = (alerts: readonly AlertDto[]): Equal[] =>
 export const useWhereOfAll = (): ((alerts: readonly AlertDto[]) => string) => {
   const t = useTranslations();
   const { nodes } = useSnapshot();
-  const short = useNames();
+  const nameOf = useNameOf();
   return useCallback(
     (alerts) => {
       const names = [...new Set(alerts.map(whereOf))];
@@ -42,10 +41,10 @@ export const useWhereOfAll = (): ((alerts: readonly AlertDto[]) => string) => {
       return (
         names
           .slice(0, MAX_NAMED)
-          .map((name) => short.get(name) ?? name)
+          .map((name) => nameOf('subject', name))
           .join(', ') + (rest > 0 ? `, +${rest}` : '')
       );
     },
-    [nodes, short, t],
+    [nodes, nameOf, t],
   );
 };

@@ -1,13 +1,14 @@
+import { useShortNames } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { useNow } from '#components/shell/use-now.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import { shownValue } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
-import { shortNames } from '#lib/view/format/short-names.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { labelColumn } from './label-column.ts';
 import { LaneBar } from './lane-bar.tsx';
 import { TimeAxis } from './time-axis.tsx';
 import { timeScale } from './time-scale.ts';
@@ -15,8 +16,7 @@ import { useLatest } from './use-latest.ts';
 import { useWidth } from './use-width.ts';
 import { useZoom } from './use-zoom.tsx';
 
-const NAME_CHARS = 16;
-const LABEL = 132;
+const LEAST_LEFT = 132;
 const ROW = 30;
 const REFRESH_MS = 5000;
 
@@ -47,21 +47,25 @@ export const StateLanes = ({
     },
     REFRESH_MS,
   );
-  const scale = timeScale(now - spanMs, now, LABEL, Math.max(LABEL + 1, width - 1));
+  const nameOf = useNameOf();
+  const ids = data?.lanes.map(({ subject }) => subject) ?? [];
+  const { widthPx: left, maxChars } = labelColumn(
+    ids.map((id) => nameOf('node', id)),
+    width,
+    LEAST_LEFT,
+  );
+  const names = useShortNames(ids, maxChars, 'node');
+  const scale = timeScale(now - spanMs, now, left, Math.max(left + 1, width - 1));
   const zoom = useZoom(scale);
   if (data === undefined || isLoading || error !== undefined)
     return <LoadingChart error={error} className="h-[52px]" />;
   const { lanes, to } = data;
   if (lanes.every(({ segments }) => segments.length === 0))
     return <p className="text-ink-3">{t('ui.no-data')}</p>;
-  const names = shortNames(
-    lanes.map(({ subject }) => subject),
-    NAME_CHARS,
-  );
   const height = lanes.length * ROW;
   return (
     <div ref={box} className="w-full min-w-0">
-      {width > LABEL && (
+      {width > left && (
         <svg
           width={width}
           height={height + 22}
@@ -76,7 +80,7 @@ export const StateLanes = ({
               <text x="0" y="22" fontSize="12" fill="var(--ink-2)" data-name={lane.subject}>
                 {lane.subject === '' ? t('ui.nodes') : names.get(lane.subject)}
               </text>
-              <path d={`M${LABEL} ${ROW - 3.5}H${width}`} stroke="var(--line)" />
+              <path d={`M${left} ${ROW - 3.5}H${width}`} stroke="var(--line)" />
               {lane.segments.map((segment, i) => {
                 const isLast = i === lane.segments.length - 1;
                 const stands = isLast && Date.parse(segment.to) >= to - 2 * REFRESH_MS;

@@ -23,7 +23,7 @@ import { useCluster } from '#components/shell/use-cluster.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { MemberTable } from '#components/topology/member-table.tsx';
-import { useText, useTranslations } from '#components/translations.tsx';
+import { useText, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 
@@ -184,7 +184,7 @@ export const Consensus = ({ id }: { id: string }) => {
       </Loading>
     );
   return (
-    <>
+    <WithinCluster id={cluster.id} members={cluster.members.map(({ node }) => node)}>
       {cluster.leader === null ? (
         <StatesOnly cluster={cluster} />
       ) : (
@@ -192,6 +192,6 @@ export const Consensus = ({ id }: { id: string }) => {
       )}
       <ClusterSensitivity cluster={cluster.id} />
       {cluster.tried !== null && <p className="note mt-5">{cluster.tried.text}</p>}
-    </>
+    </WithinCluster>
   );
 };

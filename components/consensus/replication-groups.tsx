@@ -5,6 +5,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { PageFailure } from '#components/shell/failure.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
@@ -103,7 +104,13 @@ export const ReplicationGroups = ({
                   </td>
                   <td className="font-strong">{group.id}</td>
                   <td>
-                    {group.leader === null ? '–' : <Link href={nodeHref(group.leader)}>{group.leader}</Link>}
+                    {group.leader === null ? (
+                      '–'
+                    ) : (
+                      <Link href={nodeHref(group.leader)}>
+                        <Name kind="node" id={group.leader} />
+                      </Link>
+                    )}
                   </td>
                   <td className="num">
                     {group.inSync} / {group.replicas}

@@ -7,10 +7,11 @@ import { timeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { agreements, elections, segmentAt, termSpans } from '#lib/consensus/history/role-history.ts';
 import type { Agreement } from '#lib/consensus/history/role-history.ts';
+import { nameLength } from '#lib/model/strings/short-names.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { AgreeLane } from './agree-lane.tsx';
@@ -62,7 +63,8 @@ export const RoleLanes = ({
       segments.some((each) => each.role !== 'unknown' && each.from < to && each.to > from),
     );
   const isNarrow = width < NARROW;
-  const names = members.map((member) => member.node.length);
+  const nameOf = useNameOf();
+  const names = members.map((member) => nameLength(nameOf('node', member.node)));
   const left = isNarrow ? 1 : Math.min(180, Math.max(92, 34 + Math.max(0, ...names) * NAME_SIZE * 0.58));
   const scale = timeScale(end - spanMs, end, left, Math.max(left + 1, width - (isNarrow ? 1 : 176)));
   const rowHeight = members.length > MANY_MEMBERS && !isNarrow ? 34 : 48;

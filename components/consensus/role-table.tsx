@@ -1,3 +1,4 @@
+import { Name } from '#components/marks/short-name.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -43,7 +44,9 @@ export const RoleTable = ({ history, spanMs }: { history: RoleHistory; spanMs: M
             {writeSpan(wholeSeconds(Math.min(row.to, end) - Math.max(from, row.from)), lang)}
           </td>
           <td>
-            <b>{row.node}</b>
+            <b>
+              <Name kind="node" id={row.node} />
+            </b>
           </td>
           <td>{t(`ui.role.${row.role}`)}</td>
           <td>

@@ -56,7 +56,7 @@ const Named = ({ member, names }: { member: Member; names: ReadonlyMap<string, s
   return (
     <span className="inline-flex items-center gap-1.5">
       <Glyph name={member.agrees === true ? 'leader' : 'claim'} size={11} />
-      <ShortName name={member.leader} among={names} />{' '}
+      <ShortName kind="node" name={member.leader} among={names} />{' '}
     </span>
   );
 };
@@ -112,7 +112,7 @@ export const Statements = ({ cluster }: { cluster: ClusterDto }) => {
             <tr key={member.node} className={reason === null ? '' : 'has-why'} data-member={member.node}>
               <td>
                 <Link href={nodeHref(member.node)} className="font-strong">
-                  <ShortName name={member.node} among={names} />{' '}
+                  <ShortName kind="node" name={member.node} among={names} />{' '}
                 </Link>
                 {member.membership !== 'voter' && (
                   <span className="ml-2 tag">{t(`ui.membership.${member.membership}`)}</span>

@@ -59,7 +59,7 @@ export const PanelEditor = ({
   const names = new Map([
     [cluster, cluster],
     ...(needsCluster(kind) ? [] : [['', t('dashboards.all')] as const]),
-    ...clusters.map(({ id, name }) => [id, name] as const),
+    ...clusters.map(({ id, title = id }) => [id, title] as const),
   ]);
   return (
     <form className="grid grid-cols-1 gap-x-6 gap-y-4 lg:grid-cols-2" onSubmit={submit}>

@@ -5,7 +5,7 @@ import { shortSubject } from '#lib/model/alerts/short-subject.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { alertsPage, pastOf } from './addresses.ts';
-import { PanelFrame, usePanelNow, Value, Values } from './frame.tsx';
+import { PanelFrame, usePanelNow, Value, Values, useScope } from './frame.tsx';
 import { RangeAxis, RangeStrip } from './range-strip.tsx';
 import type { Band } from './range-strip.tsx';
 import { Rows } from './rows.tsx';
@@ -41,7 +41,9 @@ const Row = ({
       <span className="w-24 flex-none">
         <AlertMark alert={alert} />
       </span>
-      <span className="min-w-0 flex-1 truncate font-strong">{name}</span>
+      <span className="min-w-0 flex-1 truncate">
+        <b className="font-strong">{alert.rule}</b> <span className="text-ink-2">{name}</span>
+      </span>
       <span className="panel-roomy flex-none text-ink-3">
         {now === 0 ? '' : sinceSpan(alert.since, lang, now)}
       </span>
@@ -68,7 +70,7 @@ export const AlertsPanel = ({ data }: { data: EmbedOf<'alerts'> }) => {
   return (
     <PanelFrame
       title={t('embed.alerts')}
-      note={data.scope ?? t('ui.all-clusters')}
+      note={useScope(data)}
       href={alertsPage(pastOf(data))}
       glyph={counts.critical > 0 ? 'critical' : firing > 0 ? 'warning' : 'up'}
       sentence={
@@ -91,8 +93,9 @@ export const AlertsPanel = ({ data }: { data: EmbedOf<'alerts'> }) => {
           <Rows
             items={alerts}
             total={total}
-            nameOf={({ rule, labels }) => `${rule} ${shortSubject(labels)}`}
-            nameShare={0.46}
+            nameOf={({ labels }) => shortSubject(labels)}
+            kind="subject"
+            nameShare={0.3}
           >
             {(alert, name) => (
               <Row key={alert.id} alert={alert} name={name} lane={byId.get(alert.id)} data={data} />

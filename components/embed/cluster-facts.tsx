@@ -6,6 +6,7 @@ import { PhiSpark } from '#components/marks/spark.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
+import { isCheck } from '#components/overview/headline.ts';
 import { useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
@@ -21,10 +22,14 @@ const SUSPECT_FROM = 3;
 const NAME_CHARACTERS = 20;
 
 const MemberName = ({ cluster, node }: { cluster: ClusterRowDto; node: string }) => {
-  const names = useShortNames([node, ...cluster.summary.voters.map((voter) => voter.node)], NAME_CHARACTERS);
+  const names = useShortNames(
+    [node, ...cluster.summary.voters.map((voter) => voter.node)],
+    NAME_CHARACTERS,
+    'node',
+  );
   return (
     <b>
-      <ShortName name={node} among={names} />
+      <ShortName kind="node" name={node} among={names} />
     </b>
   );
 };
@@ -72,7 +77,7 @@ export const MostSuspect = ({ cluster }: { cluster: ClusterRowDto }) => {
   if (mostSuspect === null) return <span className="text-ink-3">?</span>;
   return (
     <>
-      <MemberName cluster={cluster} node={mostSuspect.node} />
+      {!isCheck(cluster) && <MemberName cluster={cluster} node={mostSuspect.node} />}
       <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
       <b className={mostSuspect.phi >= SUSPECT_FROM ? 'text-suspect-ink' : ''}>{phiText(mostSuspect.phi)}</b>
       <span className="text-ink-3">/ {phiText(mostSuspect.downLimit)}</span>
@@ -97,8 +102,8 @@ export const ClusterFrame = ({
   const { title, cause, subjects } = cluster.verdict.summary;
   return (
     <PanelFrame
-      title={cluster.name}
-      note={cluster.system}
+      title={cluster.title ?? cluster.name}
+      note={isCheck(cluster) ? t('ui.check') : cluster.system}
       href={topologyPage(cluster.id, pastOf(data))}
       glyph={LEVEL_GLYPH[cluster.verdict.level]}
       sentence={write(title)}
@@ -115,9 +120,11 @@ export const ClusterFrame = ({
             <Margin cluster={cluster} />
           </Value>
         )}
-        <Value label={t('ui.leader')}>
-          <Leader cluster={cluster} />
-        </Value>
+        {!isCheck(cluster) && (
+          <Value label={t('ui.leader')}>
+            <Leader cluster={cluster} />
+          </Value>
+        )}
         {values}
       </Values>
       {children}

@@ -1,3 +1,4 @@
+import { isCheck } from '#components/overview/headline.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 
@@ -13,7 +14,7 @@ export const ClusterPanel = ({ data }: { data: EmbedOf<'cluster'> }) => {
     <ClusterFrame
       data={data}
       values={
-        <Value isMinor label={t('ui.most-suspect')}>
+        <Value isMinor label={t(isCheck(cluster) ? 'ui.suspicion' : 'ui.most-suspect')}>
           <MostSuspect cluster={cluster} />
         </Value>
       }

@@ -2,7 +2,7 @@
 
 import useSWR from 'swr';
 
-import { LangProvider, useTranslations } from '#components/translations.tsx';
+import { LangProvider, TitlesProvider, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { Address } from '#lib/view/api.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import { ApiError, getAgedJson } from '#lib/view/client/http.ts';
@@ -61,6 +61,18 @@ const Panel = ({ data }: { data: EmbedDto }) => {
       return <ChartPanel data={data} />;
   }
 };
+
+const Named = ({ data }: { data: EmbedDto }) => (
+  <TitlesProvider value={data.titles}>
+    {'cluster' in data ? (
+      <WithinCluster id={data.cluster.id} members={data.cluster.summary.voters.map(({ node }) => node)}>
+        <Panel data={data} />
+      </WithinCluster>
+    ) : (
+      <Panel data={data} />
+    )}
+  </TitlesProvider>
+);
 
 interface PanelSnapshot {
   readonly data: EmbedDto;
@@ -138,7 +150,7 @@ const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: Embe
         failure,
       }}
     >
-      <Panel data={data.data} />
+      <Named data={data.data} />
     </SnapshotProvider>
   );
 };

@@ -52,6 +52,7 @@ export const FleetPanel = ({ data }: { data: Data }) => {
   const places = useShortNames(
     columns.map(({ name }) => name),
     Math.floor((size?.width ?? Infinity) / columns.length / CHARACTER_PX),
+    'host',
   );
   return (
     <AllClustersFrame title={t('embed.panel.fleet')} data={data}>
@@ -66,14 +67,14 @@ export const FleetPanel = ({ data }: { data: Data }) => {
               {name === '' ? (
                 t(columns.length === 1 ? 'ui.nodes' : 'grid.elsewhere')
               ) : (
-                <ShortName name={name} among={places} />
+                <ShortName kind="host" name={name} among={places} />
               )}
             </span>
           ))}
         </span>
         <span className={MARGIN}>{t('grid.can-lose')}</span>
       </div>
-      <Rows items={rows} total={total} nameOf={({ name }) => name} nameShare={0.33}>
+      <Rows items={rows} total={total} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
         {(row, name) => (
           <li key={row.id} data-cluster={row.id}>
             <ClusterLink row={row} data={data}>

@@ -2,11 +2,12 @@ import './panel.css';
 
 import { createContext, use } from 'react';
 
+import { textWidth } from '#components/charts/text-width.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useShortNames } from '#components/marks/short-name.tsx';
 import { useBrowserClock, useClock } from '#components/shell/use-now.ts';
-import { useBetween, useLang, useText, useTranslations } from '#components/translations.tsx';
+import { useBetween, useLang, useNameOf, useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/http/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { clockTime } from '#lib/view/format/time.ts';
@@ -47,6 +48,10 @@ const isStale = ({ readAt, pastAt, refreshMs, failure }: SnapshotState, now: num
 /** How many characters a name in a sentence may have: about half a line. */
 const nameLength = (widthPx: number): number => Math.max(24, Math.floor(widthPx / 18));
 
+/** A sentence keeps its names whole while it takes fewer lines than this, with some room for where they break. */
+const LINES = 1.5;
+const SENTENCE_PX = 16;
+
 const Age = () => {
   const t = useTranslations();
   const lang = useLang();
@@ -64,6 +69,13 @@ const Age = () => {
   ) : (
     <span>{t('ui.age', { ageMs: Math.round(ageMs / 1000) * 1000 })}</span>
   );
+};
+
+/** What a panel is limited to, for its `note`. */
+export const useScope = ({ scope }: { readonly scope: string | null }): string => {
+  const t = useTranslations();
+  const nameOf = useNameOf();
+  return scope === null ? t('ui.all-clusters') : nameOf('cluster', scope);
 };
 
 /** The frame of every panel, even without data: a title, the age of the snapshot and one sentence. */
@@ -85,7 +97,7 @@ export const PanelFrame = ({
   sentence: string;
   /** Follows the sentence where there is room. */
   cause?: string;
-  /** Of the nodes and clusters that both may mention. */
+  /** The ids of the nodes and clusters that both may mention. */
   names?: readonly string[];
   children?: React.ReactNode;
 }) => {
@@ -96,11 +108,17 @@ export const PanelFrame = ({
   const [size, measure] = useSize();
   const snapshot = use(SnapshotContext);
   const now = useBrowserClock();
-  const short = [...useShortNames(names, nameLength(size?.width ?? 0))].sort(
-    ([a], [b]) => b.length - a.length,
-  );
+  const nameOf = useNameOf();
+  const widthPx = size?.width ?? Infinity;
+  // Only the names that are said count, so they keep more of their words.
+  const said = names
+    .map((id) => nameOf('subject', id))
+    .filter((name) => `${sentence} ${cause}`.includes(name));
+  const short = [...useShortNames(said, nameLength(widthPx))].sort(([a], [b]) => b.length - a.length);
   const shorten = (text: string): string =>
-    short.reduce((shortened, [name, form]) => shortened.replaceAll(name, () => form), text);
+    textWidth(text, SENTENCE_PX) < LINES * widthPx
+      ? text
+      : short.reduce((shortened, [name, form]) => shortened.replaceAll(name, () => form), text);
   const doubt =
     snapshot !== null && isStale(snapshot, now)
       ? (snapshot.failure ?? t('embed.outdated'))

@@ -1,16 +1,21 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { nameLength } from '#lib/model/strings/short-names.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
-import { PanelFrame, usePanelNow } from './frame.tsx';
+import { PanelFrame, usePanelNow, useScope } from './frame.tsx';
 import { Rows } from './rows.tsx';
 
 const MAX_NAMED = 2;
+/** A longer list is counted, since shortening it would drop a whole name. */
+const LIST_CHARACTERS = 22;
 
 /** For users of the clusters: when each had trouble, and for how long. Names no nodes and no causes. */
 export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'> }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
+  const titlesOf = (ids: readonly string[]): string => ids.map((id) => nameOf('cluster', id)).join(', ');
   const lang = useLang();
   const now = usePanelNow();
   const { incidents, counts, rangeMs } = data;
@@ -18,7 +23,7 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
   return (
     <PanelFrame
       title={t('embed.panel.incidents')}
-      note={data.scope ?? t('ui.all-clusters')}
+      note={useScope(data)}
       href={null}
       glyph={counts.ongoing === 0 ? 'up' : isCritical ? 'critical' : 'warning'}
       sentence={
@@ -34,14 +39,15 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
           items={incidents}
           total={counts.total}
           nameOf={({ clusters }) =>
-            clusters.length > MAX_NAMED
+            clusters.length > MAX_NAMED ||
+            (clusters.length > 1 && nameLength(titlesOf(clusters)) > LIST_CHARACTERS)
               ? t('embed.uptime.many', { count: clusters.length })
-              : clusters.join(', ')
+              : titlesOf(clusters)
           }
-          nameShare={0.33}
+          nameShare={0.45}
         >
           {({ severity, since, endedAt, isUnmonitored, clusters }, name) => (
-            <li key={`${since} ${clusters.join()}`} data-incident={severity} title={clusters.join(', ')}>
+            <li key={`${since} ${clusters.join()}`} data-incident={severity} title={titlesOf(clusters)}>
               <Glyph name={endedAt === null ? severity : isUnmonitored ? 'unknown' : 'up'} />
               <b className="min-w-0 truncate">{name}</b>
               <span className="panel-roomy">{t(`embed.incidents.${severity}`)}</span>

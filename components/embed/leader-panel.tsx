@@ -70,7 +70,7 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
   const sorted = lanes.toSorted((a, b) => leads(b) - leads(a) || compareNaturally(a.subject, b.subject));
   return (
     <PanelFrame
-      title={cluster.name}
+      title={cluster.title ?? cluster.name}
       note={cluster.system}
       href={consensusPage(cluster.id, pastOf(data))}
       glyph={GLYPH[leader?.state ?? ''] ?? 'unknown'}
@@ -94,7 +94,7 @@ export const LeaderPanel = ({ data }: { data: EmbedOf<'leader'> }) => {
       </Values>
       {sorted.length > 0 && (
         <>
-          <Rows items={sorted} nameOf={nodeOf} nameShare={0.3} label={t('embed.roles')}>
+          <Rows items={sorted} nameOf={nodeOf} kind="node" nameShare={0.3} label={t('embed.roles')}>
             {(lane, name) => {
               const role = cluster.members.find(({ node }) => node === nodeOf(lane))?.role ?? 'unknown';
               return (

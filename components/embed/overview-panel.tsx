@@ -2,7 +2,7 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { StateCount } from '#components/marks/state.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 
 import { AllClustersFrame, ClusterLink } from './all-clusters.tsx';
@@ -11,16 +11,16 @@ import { Value, Values } from './frame.tsx';
 import { RangeStrip } from './range-strip.tsx';
 import { Rows } from './rows.tsx';
 
-const LEADER_CHARACTERS = 11;
+const LEADER_CHARACTERS = 14;
+
+const LeaderName = ({ node }: { node: string }) => (
+  <ShortName kind="node" name={node} among={useShortNames([node], LEADER_CHARACTERS, 'node')} />
+);
 
 /** All clusters in one sentence, then one row per cluster, worst first. */
 export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => {
   const t = useTranslations();
   const { rows, counts, healthy, total, at, rangeMs } = data;
-  const leaders = useShortNames(
-    rows.flatMap(({ leader }) => leader ?? []),
-    LEADER_CHARACTERS,
-  );
   return (
     <AllClustersFrame title={t('ui.overview')} data={data}>
       <Values>
@@ -35,7 +35,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
           {counts.maintenance > 0 && <StateCount state="maintenance" count={counts.maintenance} />}
         </Value>
       </Values>
-      <Rows items={rows} total={total} nameOf={({ name }) => name} nameShare={0.33}>
+      <Rows items={rows} total={total} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
         {(row, name) => (
           <li key={row.id} data-cluster={row.id}>
             <ClusterLink row={row} data={data}>
@@ -46,7 +46,9 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
                 <>
                   <Glyph name="leader" />
                   <b className="truncate">
-                    <ShortName name={row.leader} among={leaders} />
+                    <WithinCluster id={row.id} members={[]}>
+                      <LeaderName node={row.leader} />
+                    </WithinCluster>
                   </b>
                 </>
               ) : (

@@ -2,6 +2,7 @@ import { useState } from 'react';
 
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import type { NamedKind } from '#lib/model/titles.ts';
 
 import { useSize } from './use-fit.ts';
 
@@ -14,6 +15,7 @@ export const Rows = <Item,>({
   items,
   total = items.length,
   nameOf,
+  kind,
   nameShare,
   label,
   isMinor = false,
@@ -23,6 +25,8 @@ export const Rows = <Item,>({
   /** Also counts those that weren't loaded. */
   total?: number;
   nameOf: (item: Item) => string;
+  /** What the names are ids of. Absent: they are shown as they are. */
+  kind?: NamedKind;
   /** The part of a row's width that its name can count on. */
   nameShare: number;
   label?: string;
@@ -35,7 +39,7 @@ export const Rows = <Item,>({
   const [size, measure] = useSize();
   const { width = Infinity, height = Infinity } = size ?? {};
   const [isExpanded, setExpanded] = useState(false);
-  const names = useShortNames(items.map(nameOf), Math.floor((width * nameShare) / CHARACTER_PX));
+  const names = useShortNames(items.map(nameOf), Math.floor((width * nameShare) / CHARACTER_PX), kind);
   const wanted = items.length + Number(total > items.length);
   const room = Math.floor(height / ROW_PX);
   const shown = isExpanded || room >= wanted ? items : items.slice(0, Math.max(0, room - 1));
@@ -47,7 +51,7 @@ export const Rows = <Item,>({
       aria-label={label}
       style={{ height: wanted * ROW_PX, minHeight: Math.min(2, wanted) * ROW_PX }}
     >
-      {shown.map((item) => children(item, <ShortName name={nameOf(item)} among={names} />))}
+      {shown.map((item) => children(item, <ShortName kind={kind} name={nameOf(item)} among={names} />))}
       {room > 0 && shown.length < total && (
         <li className="note">
           {shown.length === items.length ? (

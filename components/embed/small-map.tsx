@@ -37,6 +37,7 @@ export const SmallMap = ({
   const names = useShortNames(
     members.map(({ node }) => node),
     characters - 3,
+    'node',
   );
   const titles = groups.map(
     ({ heading }) => ('name' in heading && heading.name) || (captionOf(heading)?.title ?? ''),
@@ -44,6 +45,7 @@ export const SmallMap = ({
   const places = useShortNames(
     groups.flatMap(({ heading }) => ('name' in heading ? heading.name : [])),
     characters,
+    'host',
   );
   const hasNames = groups.every((group) => (group.members.length + 1.3) * LINE_HEIGHT <= height);
   const markOf = (member: Member): GlyphName => {
@@ -56,7 +58,7 @@ export const SmallMap = ({
     <div
       ref={measure}
       role="img"
-      aria-label={`${cluster.name}: ${t('ui.map')}`}
+      aria-label={`${cluster.title ?? cluster.name}: ${t('ui.map')}`}
       data-testid="small-map"
       className="flex min-h-0 flex-1 gap-1.5 text-12"
     >

@@ -105,7 +105,7 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
           value={form.cluster ?? ''}
           options={[
             ...(needsCluster(panel) ? [] : [['', t('ui.all-clusters')] as const]),
-            ...clusters.map((cluster) => [cluster.id, cluster.name] as const),
+            ...clusters.map((cluster) => [cluster.id, cluster.title ?? cluster.name] as const),
           ]}
           onChange={(cluster) => change({ cluster: cluster === '' ? null : cluster, node: null })}
         />
@@ -118,7 +118,7 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
             ['', t('embed.every-node')],
             ...[...nodes.values()]
               .filter((node) => form.cluster === null || node.clusters.some(({ id }) => id === form.cluster))
-              .map((node) => [node.id, node.name] as const),
+              .map((node) => [node.id, node.title ?? node.name] as const),
           ]}
           onChange={(node) => change({ node: node === '' ? null : node })}
         />

@@ -5,7 +5,7 @@ import { STATE_INK } from '#components/marks/glyphs.tsx';
 import { PhiBar } from '#components/marks/phi-bar.tsx';
 import { StateMark } from '#components/marks/state.tsx';
 import { useNodeSentence } from '#components/node/sentence.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
@@ -14,7 +14,7 @@ import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { nodePage, nodesPage, pastOf } from './addresses.ts';
-import { PanelFrame, Value, Values } from './frame.tsx';
+import { PanelFrame, Value, Values, useScope } from './frame.tsx';
 import { Rows } from './rows.tsx';
 
 const TimeLines = dynamic(() => import('#components/charts/time-lines.tsx'), {
@@ -28,6 +28,7 @@ type OneNode = NonNullable<Data['node']>;
 const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node: OneNode }) => {
   const lang = useLang();
   const t = useTranslations();
+  const nameOf = useNameOf();
   const sentence = useNodeSentence(row, node);
   const { suspicion, history } = node;
   const limits = usePhiLimits(suspicion);
@@ -35,8 +36,11 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
   const top = Math.ceil(suspicion.downLimit * 1.2);
   return (
     <PanelFrame
-      title={row.name}
-      note={row.clusters.map((cluster) => cluster.id).join(', ')}
+      title={row.title ?? row.name}
+      note={row.clusters
+        .map(({ id }) => nameOf('cluster', id))
+        .filter((name) => name !== row.title)
+        .join(', ')}
       href={nodePage(row.id, pastOf(data))}
       glyph={shownState(row)}
       sentence={sentence}
@@ -86,7 +90,7 @@ const MostSuspect = ({ data }: { data: Data }) => {
   return (
     <PanelFrame
       title={t('embed.suspicion')}
-      note={data.scope ?? t('ui.all-clusters')}
+      note={useScope(data)}
       href={nodesPage(pastOf(data))}
       glyph={isBad}
       sentence={bad === 0 ? t('embed.suspicion-none') : t('embed.suspicion-some', { count: bad, total })}
@@ -94,13 +98,13 @@ const MostSuspect = ({ data }: { data: Data }) => {
       {first !== undefined && (
         <Values>
           <Value label={t('ui.most-suspect')}>
-            <b>{first.name}</b>
+            <b>{first.title ?? first.name}</b>
             <b>{phiText(first.phi)}</b>
             <span className="text-ink-3">/ {phiText(first.downLimit)}</span>
           </Value>
         </Values>
       )}
-      <Rows items={nodes} total={total} nameOf={({ name }) => name} nameShare={0.38}>
+      <Rows items={nodes} total={total} nameOf={({ name }) => name} kind="node" nameShare={0.38}>
         {(row, name) => (
           <li key={row.id} data-node={row.id}>
             <span className="min-w-20 flex-none">

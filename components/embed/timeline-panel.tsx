@@ -1,11 +1,11 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 
 import { alertsPage, pastOf } from './addresses.ts';
 import { alertBand } from './alerts-panel.tsx';
-import { PanelFrame } from './frame.tsx';
+import { PanelFrame, useScope } from './frame.tsx';
 import { RangeAxis, RangeStrip } from './range-strip.tsx';
 import { Rows } from './rows.tsx';
 
@@ -14,15 +14,17 @@ const SUBJECT_CHARACTERS = 18;
 /** Alerts over time, resolved ones included. */
 export const TimelinePanel = ({ data }: { data: EmbedOf<'timeline'> }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   const { alerts, counts, hasTooManyAlerts, at, rangeMs, past } = data;
   const subjects = useShortNames(
     alerts.map(({ subject }) => subject),
     SUBJECT_CHARACTERS,
+    'subject',
   );
   return (
     <PanelFrame
       title={t('embed.panel.timeline')}
-      note={data.scope ?? t('ui.all-clusters')}
+      note={useScope(data)}
       href={alertsPage(pastOf(data))}
       glyph={
         hasTooManyAlerts ? 'unknown' : counts.critical > 0 ? 'critical' : counts.firing > 0 ? 'warning' : 'up'
@@ -32,7 +34,7 @@ export const TimelinePanel = ({ data }: { data: EmbedOf<'timeline'> }) => {
       <Rows items={alerts} total={counts.total} nameOf={({ rule }) => rule} nameShare={0.45}>
         {({ id, rule, subject, state, severity, periods }, name) => {
           const word = state === 'firing' ? severity : state;
-          const label = `${rule} ${subject}: ${t(`alerts.${word}`)}`;
+          const label = `${rule} ${nameOf('subject', subject)}: ${t(`alerts.${word}`)}`;
           return (
             <li key={id} data-alert={id} data-state={state} title={label}>
               <span className="flex w-[min(65%,280px)] flex-none items-center gap-1.5">
@@ -40,7 +42,7 @@ export const TimelinePanel = ({ data }: { data: EmbedOf<'timeline'> }) => {
                 <span className="truncate">
                   <b>{name}</b>{' '}
                   <span className="text-ink-2">
-                    <ShortName name={subject} among={subjects} />
+                    <ShortName kind="subject" name={subject} among={subjects} />
                   </span>
                 </span>
               </span>

@@ -25,6 +25,7 @@ const BrokenLinks = ({ cluster: { brokenLinks, members } }: { cluster: ClusterDt
   const names = useShortNames(
     members.map(({ node }) => node),
     NAME_CHARACTERS,
+    'node',
   );
   if (brokenLinks.length === 0) return <span className="text-ink-3">0</span>;
   const named = brokenLinks

@@ -1,12 +1,12 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
-import { PanelFrame, usePanelNow } from './frame.tsx';
+import { PanelFrame, usePanelNow, useScope } from './frame.tsx';
 import { RangeAxis, RangeStrip } from './range-strip.tsx';
 import { Rows } from './rows.tsx';
 
@@ -45,6 +45,7 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
       isMinor
       items={outages}
       nameOf={({ name }) => name}
+      kind="cluster"
       nameShare={0.33}
       label={t('embed.uptime.outages')}
     >
@@ -70,17 +71,18 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
 export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) => {
   const t = useTranslations();
   const { clusters, at, rangeMs, past } = data;
+  const nameOf = useNameOf();
   const { glyph, sentence } = useSentence(clusters);
   return (
     <PanelFrame
       title={t('embed.panel.uptime')}
-      note={data.scope ?? t('ui.all-clusters')}
+      note={useScope(data)}
       href={null}
       glyph={glyph}
       sentence={sentence}
       names={clusters.map(({ name }) => name)}
     >
-      <Rows items={clusters} nameOf={({ name }) => name} nameShare={0.33}>
+      <Rows items={clusters} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
         {({ id, name, level, isPartlyLost, maintenance, strip, outages, uptime, observedMs }, short) => (
           <li key={id} data-cluster={id}>
             <span
@@ -102,7 +104,7 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
                 }))}
                 at={at}
                 rangeMs={rangeMs}
-                label={`${name}: ${t('ui.levels')}`}
+                label={`${nameOf('cluster', name)}: ${t('ui.levels')}`}
               />
             </span>
             <b

@@ -18,12 +18,19 @@ import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 import { NO_SELECTION } from '#lib/view/selection.ts';
 import { columnKinds, columnsOf, tellingKind, withDependents } from '#lib/model/clusters/fleet-grid.ts';
 import type { Column, ColumnKind } from '#lib/model/clusters/fleet-grid.ts';
+import { nameLength } from '#lib/model/strings/short-names.ts';
 
 import { DOWN, GridRow } from './grid-row.tsx';
 
 /** In pixels: the names and margins take the first, and each place at least the second. */
 const FIXED_WIDTH = 330;
 const COLUMN_WIDTH = 90;
+const NAMES_WIDTH = 240;
+const NAMES_SHARE = 0.34;
+const TWO_LINES_BELOW = 160;
+const MARK_PX = 32;
+const CHARACTER_PX = 7.6;
+const MIN_PLACE_CHARS = 10;
 const MIN_COLUMNS = 3;
 const MORE_ROWS = 50;
 
@@ -85,9 +92,20 @@ export const FleetGrid = ({
     kind,
     Math.max(MIN_COLUMNS, Math.floor((width - FIXED_WIDTH) / COLUMN_WIDTH)),
   );
+  const ids = shown.map(({ cluster }) => cluster.id);
+  const longest = Math.max(0, ...shown.map(({ cluster }) => nameLength(cluster.title ?? cluster.name)));
+  const namesPx = Math.min(width * NAMES_SHARE, Math.max(NAMES_WIDTH, longest * CHARACTER_PX + MARK_PX));
+  const lines = namesPx < TWO_LINES_BELOW ? 2 : 1;
+  const rowNames = useShortNames(
+    ids,
+    width === 0 ? Infinity : lines * Math.round((namesPx - MARK_PX) / CHARACTER_PX),
+    'cluster',
+  );
+  const placeKind = kind === 'host' ? kind : undefined;
   const names = useShortNames(
     places.map(({ name }) => name),
-    14,
+    Math.max(MIN_PLACE_CHARS, Math.floor((width - FIXED_WIDTH) / places.length / CHARACTER_PX)),
+    placeKind,
   );
   const columnOf = (node: NodeRowDto): string =>
     places.find(({ name }) => name === placeOf(node)[kind])?.name ?? '';
@@ -118,7 +136,11 @@ export const FleetGrid = ({
           <table className="w-full table-fixed border-collapse" aria-label={t('grid.title')}>
             <thead className="text-12 text-ink-2 [&_th]:font-normal">
               <tr className="border-b border-line-2">
-                <th scope="col" className="w-[34%] pl-1 text-left @xl:w-60">
+                <th
+                  scope="col"
+                  className="w-[34%] pl-1 text-left @xl:w-60"
+                  style={width === 0 ? undefined : { width: namesPx }}
+                >
                   {t('ui.cluster')}
                 </th>
                 {columns.map((column) => (
@@ -136,7 +158,7 @@ export const FleetGrid = ({
                           setChosen(column.name === selected ? null : { kind, name: column.name })
                         }
                       >
-                        <ShortName name={column.name} among={names} />{' '}
+                        <ShortName kind={placeKind} name={column.name} among={names} />{' '}
                         {column.isDown && (
                           <>
                             <Glyph name="down" />
@@ -165,7 +187,9 @@ export const FleetGrid = ({
                   nodes: placed.get(column.name) ?? [],
                   className: shadeOf(column),
                 }));
-                return <GridRow key={cluster.id} {...{ cluster, depth, cells, hasWrites }} />;
+                return (
+                  <GridRow key={cluster.id} names={rowNames} {...{ cluster, depth, cells, hasWrites }} />
+                );
               })}
             </tbody>
           </table>

@@ -3,7 +3,6 @@ import { ShortName } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
-import { useNames } from '#components/summary/use-names.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
 import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
@@ -32,7 +31,7 @@ const Members = ({
         const state = shownState(node);
         const glyph =
           state === 'up' && isCutOff(node) ? 'cut-off' : state === 'up' && leads(node) ? 'leader' : state;
-        const label = `${node.name}: ${t(glyph === 'leader' ? 'ui.role.leader' : glyph === 'cut-off' ? 'grid.cut-off' : `ui.state.${glyph}`)}`;
+        const label = `${node.title ?? node.name}: ${t(glyph === 'leader' ? 'ui.role.leader' : glyph === 'cut-off' ? 'grid.cut-off' : `ui.state.${glyph}`)}`;
         return (
           <Link
             key={node.id}
@@ -71,18 +70,20 @@ export interface Cell {
 /** A cluster on the fleet map. @param depth how many dependencies stand above it */
 export const GridRow = ({
   cluster,
+  names,
   depth,
   cells,
   hasWrites,
 }: {
   cluster: ClusterRowDto;
+  /** The short names of all rows. */
+  names: ReadonlyMap<string, string>;
   depth: number;
   cells: readonly Cell[];
   hasWrites: boolean;
 }) => {
   const t = useTranslations();
   const lang = useLang();
-  const names = useNames();
   const { id, name, verdict, quorum, writeMs, dependsOn = [] } = cluster;
   return (
     <tr data-cluster={id} className={`border-b border-line ${verdict.level === 'lost' ? DOWN : ''}`}>
@@ -97,7 +98,7 @@ export const GridRow = ({
           )}
           <span className="min-w-0 wrap-anywhere">
             <Link href={topologyHref(id)} prefetch={false} className="font-head">
-              <ShortName name={name} among={names} />
+              <ShortName kind="cluster" name={name} among={names} />
             </Link>{' '}
             {dependsOn.length > 0 && (
               <span className={depth > 0 && dependsOn.length === 1 ? 'sr-only' : 'block text-12 text-ink-2'}>

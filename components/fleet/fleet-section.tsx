@@ -2,6 +2,7 @@ import { useRouter, useSearchParams } from 'next/navigation';
 import { useState } from 'react';
 
 import { Segments } from '#components/marks/segments.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link, useHref } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -51,7 +52,9 @@ export const FleetSection = ({
       {!isAlone && (
         <div className="head">
           <h2>
-            <Link href={topologyHref(cluster.id)}>{cluster.name}</Link>
+            <Link href={topologyHref(cluster.id)}>
+              <Name kind="cluster" id={cluster.id} />
+            </Link>
           </h2>
         </div>
       )}

@@ -25,7 +25,7 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
       </td>
       <td className="wrap">
         <Link href={nodeHref(node.id)} prefetch={false} className="font-strong after:absolute after:inset-0">
-          {node.name}
+          {node.title ?? node.name}
         </Link>
         <Flags flags={node.flags} />
       </td>

@@ -29,7 +29,7 @@ const NodeNote = ({ node, kind }: { node: NodeRowDto; kind: Fleet['kind'] }) => 
           prefetch={false}
           className="min-w-0 truncate font-strong max-[720px]:py-3"
         >
-          {node.name}
+          {node.title ?? node.name}
         </Link>
         <StateMark state={shownState(node)} />
       </span>

@@ -59,13 +59,13 @@ const Row = memo(({ node, names, places, place, isSelected, onPoint }: RowProps)
           onFocus={() => onPoint(node.id)}
           onBlur={() => onPoint(null)}
         >
-          <ShortName name={node.name} among={names} />
+          <ShortName kind="node" name={node.name} among={names} />
         </Link>
       </span>
     </td>
     {place !== null && (
       <td className="wrap text-12 text-ink-3">
-        <ShortName name={place} among={places} />
+        <ShortName kind="host" name={place} among={places} />
       </td>
     )}
     <td>
@@ -114,10 +114,12 @@ export const WorstList = ({
   const names = useShortNames(
     Array.from(members.values(), ({ name }) => name),
     15,
+    'node',
   );
   const places = useShortNames(
     fleet.zones.flatMap((zone) => zone.places.map(({ name }) => name)),
     6,
+    'host',
   );
   // A run is named after its first node, which would only take room from the names.
   const hasPlaces = fleet.kind !== 'run';

@@ -1,6 +1,7 @@
 'use client';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { StopAnswer } from '#components/maintenance/answer.tsx';
 import { MaintenanceButton } from '#components/maintenance/begin.tsx';
 import { useStopAnswer } from '#components/maintenance/use-current.ts';
@@ -13,7 +14,8 @@ import { Lead } from '#components/shell/headline.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { SubjectName } from '#components/summary/sentences.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { TitleButton } from '#components/titles/title-button.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
@@ -24,6 +26,7 @@ const rankOf = (node: NodeRowDto): number => SHOWN_STATES.indexOf(shownState(nod
 
 const NodeTable = ({ nodes }: { nodes: readonly NodeRowDto[] }) => {
   const t = useTranslations();
+  const checks = useChecksByNode();
   return (
     <Table columns={['ui.state', 'ui.node', 'hosts.part-of']} testId="host-nodes">
       {nodes.map((node) => (
@@ -35,14 +38,15 @@ const NodeTable = ({ nodes }: { nodes: readonly NodeRowDto[] }) => {
             <SubjectName subject={{ kind: 'node', id: node.id, name: node.name }} isLink />
           </td>
           <td className="wrap">
-            {node.clusters.map(({ id, role }) => (
-              <p key={id}>
-                <SubjectName subject={{ kind: 'cluster', id, name: id }} isLink />{' '}
-                {role !== 'peer' && role !== 'unknown' && (
-                  <span className="note">{t(`ui.role.${role}`)}</span>
-                )}
-              </p>
-            ))}
+            {checks.get(node.id)?.url ??
+              node.clusters.map(({ id, role }) => (
+                <p key={id}>
+                  <SubjectName subject={{ kind: 'cluster', id, name: id }} isLink />{' '}
+                  {role !== 'peer' && role !== 'unknown' && (
+                    <span className="note">{t(`ui.role.${role}`)}</span>
+                  )}
+                </p>
+              ))}
           </td>
         </tr>
       ))}
@@ -56,6 +60,7 @@ export const HostPage = ({ host }: { host: string }) => {
   const { isPast } = useInstant();
   const { mayChange } = useRights();
   const snapshot = useSnapshot();
+  const hasTitle = useNameOf()('host', host) !== host;
   const selection = { ...NO_SELECTION, host: [host] };
   const answer = useStopAnswer(isPast ? NO_SELECTION : selection);
   // The server also knows the host under its other names.
@@ -74,7 +79,10 @@ export const HostPage = ({ host }: { host: string }) => {
   return (
     <>
       <Lead glyph={shownState(worst)} headline={t('hosts.headline', { host, up, count: nodes.length })}>
-        <p className="lede col-start-2 mt-1">{[zone, rack].filter(Boolean).join(', ')}</p>
+        <p className="lede col-start-2 mt-1">{[hasTitle && host, zone, rack].filter(Boolean).join(', ')}</p>
+        <div className="col-start-2 mt-3 empty:hidden">
+          <TitleButton kind="host" id={placeOf(worst).host ?? host} />
+        </div>
       </Lead>
       <div className="mt-5 grid gap-x-10 gap-y-6 *:min-w-0 lg:grid-cols-[minmax(0,1fr)_400px]">
         <div className="grid grid-cols-1 content-start gap-6">

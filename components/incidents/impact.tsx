@@ -1,6 +1,5 @@
-import { ShortName } from '#components/marks/short-name.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { Table } from '#components/marks/table.tsx';
-import { useNames } from '#components/summary/use-names.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
@@ -12,7 +11,6 @@ export const Impact = ({ incident: { impacts } }: { incident: IncidentPageDto })
   const lang = useLang();
   const span = (ms: number): string =>
     ms === 0 ? '0' : writeSpan(ms < 10_000 ? ms : wholeSeconds(ms), lang);
-  const names = useNames();
   return (
     <Table
       label={t('incidents.by-cluster')}
@@ -27,19 +25,17 @@ export const Impact = ({ incident: { impacts } }: { incident: IncidentPageDto })
         'incidents.elections',
       ]}
     >
-      {impacts.map(
-        ({ cluster, name, lostMs, partlyLostMs, leaderlessMs, atRiskMs, degradedMs, elections }) => (
-          <tr key={cluster}>
-            <td>
-              <ShortName name={name} among={names} />
-            </td>
-            {[lostMs, partlyLostMs, leaderlessMs, atRiskMs, degradedMs].map((ms, i) => (
-              <td key={i}>{span(ms)}</td>
-            ))}
-            <td>{elections}</td>
-          </tr>
-        ),
-      )}
+      {impacts.map(({ cluster, lostMs, partlyLostMs, leaderlessMs, atRiskMs, degradedMs, elections }) => (
+        <tr key={cluster}>
+          <td>
+            <Name kind="cluster" id={cluster} />
+          </td>
+          {[lostMs, partlyLostMs, leaderlessMs, atRiskMs, degradedMs].map((ms, i) => (
+            <td key={i}>{span(ms)}</td>
+          ))}
+          <td>{elections}</td>
+        </tr>
+      ))}
     </Table>
   );
 };

@@ -16,10 +16,11 @@ import { useNow } from '#components/shell/use-now.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { IncidentDto, IncidentsDto } from '#lib/incidents/api/schema.ts';
 import { writeSpan } from '#lib/messages/duration.ts';
+import { listed } from '#lib/model/strings/listed.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { News, OwnerName } from './news.tsx';
@@ -53,6 +54,7 @@ const Lasted = ({ incident: { since, endedAt } }: { incident: IncidentDto }) => 
 
 const Row = ({ incident }: { incident: IncidentDto }) => {
   const { clock } = useTimes();
+  const nameOf = useNameOf();
   const { id, clusters, since, state } = incident;
   return (
     <tr className={`pick ${state === 'closed' ? 'text-ink-2' : ''}`} data-incident={id}>
@@ -65,7 +67,7 @@ const Row = ({ incident }: { incident: IncidentDto }) => {
           <News incident={incident} />
         </Link>
       </td>
-      <td>{clusters.map(({ name }) => name).join(', ')}</td>
+      <td className="wrap">{listed(clusters.map(({ id: each }) => nameOf('cluster', each)))}</td>
       <td>{clock(since)}</td>
       <td className="num">
         <Lasted incident={incident} />

@@ -1,3 +1,4 @@
+import { labelColumn } from '#components/charts/label-column.ts';
 import { LaneBar } from '#components/charts/lane-bar.tsx';
 import { LegendItem } from '#components/charts/legend.tsx';
 import { TimeAxis } from '#components/charts/time-axis.tsx';
@@ -6,18 +7,19 @@ import { useLatest } from '#components/charts/use-latest.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { MomentProvider } from '#components/shell/instant.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';
+import { memberName } from '#lib/model/clusters/member-name.ts';
 import { effectDuring } from '#lib/model/clusters/uptime.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
-import { shortNames } from '#lib/view/format/short-names.ts';
+import { shortNames } from '#lib/model/strings/short-names.ts';
+import type { NameOf } from '#lib/model/titles.ts';
 
-const LEFT = 140;
-const NAME_CHARS = 19;
+const LEAST_LEFT = 140;
 const ROW = 20;
 const MAX_LANES = 5;
 /** The lane of writes shows only whether they work, not how close the cluster is to failing. */
@@ -62,27 +64,32 @@ const readLanes = async (
   return parts.flatMap((part) => part?.lanes ?? []);
 };
 
-const sectionsOf = (lanes: TimelineDto['lanes'], { summary, clusters, alerts, nodes }: IncidentPageDto) => {
+const sectionsOf = (
+  lanes: TimelineDto['lanes'],
+  { summary, clusters, alerts, nodes }: IncidentPageDto,
+  nameOf: NameOf,
+) => {
   const byKey = new Map(lanes.map(({ kind, subject, segments }) => [`${kind} ${subject}`, segments]));
   const of = (kind: string, subject: string) => byKey.get(`${kind} ${subject}`) ?? [];
   const ids = new Set(
     [...summary.subjects.filter(({ kind }) => kind === 'cluster'), ...clusters].map(({ id }) => id),
   );
+  const ofMembers = new Set(lanes.map(({ subject }) => subject.slice(subject.indexOf('/') + 1)));
   const members = lanes.flatMap(({ kind, subject, segments }) => {
     const name = subject.slice(subject.indexOf('/') + 1);
     const isNews = nodes.includes(name) || segments.some(({ value }) => value === 'leader');
     return kind === 'role'
       ? {
-          name,
+          name: memberName(subject.slice(0, subject.indexOf('/')), nameOf('node', name), ofMembers),
           isNews,
           segments: [...segments, ...of('state', name).filter(({ value }) => value === 'down')],
         }
       : [];
   });
   return {
-    'incidents.writes': [...ids].map((name) => ({
-      name,
-      segments: of('level', name).map((each) => ({
+    'incidents.writes': [...ids].map((id) => ({
+      name: nameOf('cluster', id),
+      segments: of('level', id).map((each) => ({
         ...each,
         value: MARK_OF_EFFECT[effectDuring(each)] ?? 'up',
       })),
@@ -117,23 +124,28 @@ export const IncidentTimeline = ({
     ...period,
     lanes: await readLanes(period, cluster),
   }));
-  const sections = sectionsOf(data?.lanes ?? [], incident);
+  const sections = sectionsOf(data?.lanes ?? [], incident, useNameOf());
   const rows = (['incidents.writes', 'incidents.roles', 'alerts.title'] as const).flatMap((code): Row[] => {
     const { length: count } = sections[code];
     const name =
       count > MAX_LANES ? `${t(code)} (${t('ui.of-count', { shown: MAX_LANES, count })})` : t(code);
     return count === 0 ? [] : [{ name }, ...sections[code].slice(0, MAX_LANES)];
   });
+  const { widthPx: left, maxChars } = labelColumn(
+    rows.map(({ name }) => name),
+    width,
+    LEAST_LEFT,
+  );
   const names = new Map(
     Object.values(sections).flatMap((section) => [
       ...shortNames(
         section.slice(0, MAX_LANES).map(({ name }) => name),
-        NAME_CHARS,
+        maxChars,
       ),
     ]),
   );
   if (data === undefined) return <LoadingChart error={error} className="h-64" />;
-  const scale = timeScale(data.from, data.to, LEFT, Math.max(LEFT + 1, width - 1));
+  const scale = timeScale(data.from, data.to, left, Math.max(left + 1, width - 1));
   const bottom = rows.length * ROW + 4;
   return (
     <div ref={box} className="min-w-0">

@@ -1,5 +1,7 @@
 import { useRights } from '#components/accounts/rights.tsx';
 import { SilenceButton } from '#components/alerts/silence-button.tsx';
+import { TargetButtons } from '#components/checks/target-buttons.tsx';
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -16,7 +18,14 @@ const Actions = ({ clusters, children }: { clusters: readonly string[]; children
   return <div className="col-start-2 mt-3 flex flex-wrap gap-2">{children}</div>;
 };
 
-export const NodeActions = ({ node: { id, state, clusters } }: { node: NodeRowDto }) => {
+/** @param check the id of the check that the node stands for */
+export const NodeActions = ({
+  node: { id, state, clusters },
+  check,
+}: {
+  node: NodeRowDto;
+  check: string | undefined;
+}) => {
   const t = useTranslations();
   return (
     <Actions clusters={clusters.map((cluster) => cluster.id)}>
@@ -25,6 +34,12 @@ export const NodeActions = ({ node: { id, state, clusters } }: { node: NodeRowDt
       <DialogButton label={t('forget.title')} title={t('forget.title')} shape="pop">
         {() => <ForgetNode node={id} state={state} next="/nodes" />}
       </DialogButton>
+      {check !== undefined && (
+        <>
+          <TargetButtons id={check} />
+          <EmbedButton panel="uptime" cluster={check} />
+        </>
+      )}
     </Actions>
   );
 };
@@ -38,6 +53,7 @@ export const ClusterActions = ({ cluster }: { cluster: ClusterDto }) => {
       <DialogButton label={t('forget.title')} title={t('forget.title')} shape="drawer">
         {() => <ForgetCluster cluster={cluster} />}
       </DialogButton>
+      <TargetButtons id={cluster.id} />
     </Actions>
   );
 };

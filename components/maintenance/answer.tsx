@@ -1,6 +1,7 @@
 import { Glyph, Marked } from '#components/marks/glyphs.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { Sentences } from '#components/summary/sentences.tsx';
-import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import { useBetween, useText, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterAnswerDto, StopAnswerDto } from '#lib/maintenance/api/schema.ts';
 
 import type { Current } from './use-current.ts';
@@ -51,7 +52,11 @@ const Consequence = ({ cluster, isBrief }: { cluster: ClusterAnswerDto; isBrief:
       <Glyph name={MARKS[answer].glyph} />
       <div>
         <p>
-          {!Object.values(reason.params).includes(id) && <b>{id} </b>}
+          {!Object.values(reason.params).includes(id) && (
+            <b>
+              <Name kind="cluster" id={id} />{' '}
+            </b>
+          )}
           <Sentences texts={[reason]} />
         </p>
         <p className="text-12 text-ink-2">{notes.flat().join(between)}</p>
@@ -80,7 +85,9 @@ export const StopAnswer = ({ current }: { current: Current<StopAnswerDto> | null
       </div>
       <ul>
         {data?.clusters.slice(0, MAX_CLUSTERS).map((cluster) => (
-          <Consequence key={cluster.id} cluster={cluster} isBrief={others.length > 0} />
+          <WithinCluster key={cluster.id} id={cluster.id} members={cluster.nodes}>
+            <Consequence cluster={cluster} isBrief={others.length > 0} />
+          </WithinCluster>
         ))}
       </ul>
       {others.length > 0 && (

@@ -1,4 +1,5 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
@@ -33,7 +34,7 @@ export const RestartPlan = ({ cluster }: { cluster: ClusterDto }) => {
               <li key={node} className={ROW}>
                 <span className="min-w-4 text-ink-3">{i + 1}</span>
                 <Link href={nodeHref(node)} prefetch={false} className="font-strong">
-                  {node}
+                  <Name kind="node" id={node} />
                 </Link>
                 {stopsLeader && <span className="tag">{t('ui.role.leader')}</span>}
                 <span className="ml-auto text-12">

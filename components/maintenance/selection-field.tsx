@@ -1,6 +1,7 @@
 import { useId, useMemo, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
@@ -102,7 +103,7 @@ export const SelectionField = ({
               {[...listed].map((name) => (
                 <label key={name} className="flex min-h-6 items-center gap-1.5 wrap-anywhere">
                   <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} />
-                  {name}
+                  {kind === 'node' || kind === 'host' ? <Name kind={kind} id={name} /> : name}
                 </label>
               ))}
             </div>

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Glyph, STATE_INK } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -109,7 +110,9 @@ const Evidence = ({ node }: { node: NodeDto }) => {
                 className="flex min-h-7 items-center gap-2 border-b border-line"
               >
                 <Glyph name={peer.up === true ? 'up' : peer.up === false ? 'down' : 'unknown'} />
-                <span className="min-w-0 [overflow-wrap:anywhere]">{peer.node}</span>
+                <span className="min-w-0 [overflow-wrap:anywhere]">
+                  <Name kind="node" id={peer.node} />
+                </span>
                 <span className="ml-auto whitespace-nowrap text-ink-2">
                   {t(peer.up === true ? 'ui.heard' : peer.up === false ? 'ui.not-heard' : 'ui.not-asked')}
                   {peer.lastHeardMs !== null && ` ${spanOrUnknown(peer.lastHeardMs, lang)}`}

@@ -9,19 +9,20 @@ import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
-import { useLang, useText, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useText, useTranslations } from '#components/translations.tsx';
 import { visible } from '#lib/messages/visible.ts';
 import { timeGrid } from '#lib/model/time-grid.ts';
 import type { KeyChartDto } from '#lib/status/profile-schema.ts';
 import { measureText, NO_UNITS } from '#lib/view/format/measure.ts';
-import { shortNames } from '#lib/view/format/short-names.ts';
+import { shortNames } from '#lib/model/strings/short-names.ts';
 
 import { useProfile } from './use-profile.ts';
 import type { Subject } from './use-profile.ts';
 
 const HEIGHT = 176;
 const MAX_LINES = 7;
-const NAME_CHARS = 21;
+/** A key has a line of a phone for each name and its value. */
+const NAME_CHARS = 34;
 /** A limit that is further above all values is only named: drawn, it would flatten them. */
 const NEAR_LIMIT = 4;
 
@@ -30,6 +31,7 @@ const peakOf = ({ values }: ChartLine): number => Math.max(...values.map((value)
 /** One chart over the page's range, with its key. */
 export const Lines = ({ chart: { queries, unit } }: { chart: Pick<KeyChartDto, 'queries' | 'unit'> }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   const lang = useLang();
   const { nodes } = useSnapshot();
   const steps = timeGrid(useNow(), useRange().spanMs);
@@ -50,7 +52,7 @@ export const Lines = ({ chart: { queries, unit } }: { chart: Pick<KeyChartDto, '
     return ('answer' in answered ? answered.answer.series : []).map(({ labels }) => ({
       name:
         kind === 'each'
-          ? visible(nodes.get(labels.node ?? '')?.name ?? Object.values(labels).join())
+          ? visible(nameOf('node', nodes.get(labels.node ?? '')?.name ?? Object.values(labels).join()))
           : t(`profile.${kind}`),
       ...(kind.endsWith('limit') ? { isLimit: true, isDashed: true, colour: 'var(--threshold)' } : {}),
     }));

@@ -2,6 +2,7 @@
 
 import { useRef, useState } from 'react';
 
+import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
@@ -13,7 +14,7 @@ import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
@@ -25,6 +26,8 @@ const PAGE = 50;
 /** Every node, worst first. */
 export const NodeList = () => {
   const t = useTranslations();
+  const nameOf = useNameOf();
+  const checks = useChecksByNode();
   const { since } = useTimes();
   const snapshot = useSnapshot();
   const { nodes } = snapshot;
@@ -36,16 +39,20 @@ export const NodeList = () => {
   useEarlyText(field, word, setWord);
   const all: NodeRowDto[] = [...nodes.values()];
   const found = all
-    .filter(({ name, labels, state, flags, clusters }) =>
+    .filter(({ id, name, title = name, labels, state, flags, clusters }) =>
       matchesAll(word, [
         name,
+        title,
+        checks.get(id)?.url ?? '',
         t(`ui.state.${shownState({ state, flags })}`),
-        ...clusters.map(({ id }) => id),
+        ...clusters.flatMap((each) => [each.id, nameOf('cluster', each.id)]),
         ...Object.entries(labels).flatMap(([label, value]) => [`${label} ${value}`, `${label}="${value}"`]),
       ]),
     )
     .toSorted(
-      (a, b) => STATE_RANK[shownState(a)] - STATE_RANK[shownState(b)] || compareNaturally(a.name, b.name),
+      (a, b) =>
+        STATE_RANK[shownState(a)] - STATE_RANK[shownState(b)] ||
+        compareNaturally(a.title ?? a.name, b.title ?? b.name),
     );
   if (!hasNodes(snapshot)) return <div className="skeleton h-96" aria-label={t('ui.loading')} />;
   return (
@@ -89,16 +96,25 @@ export const NodeList = () => {
             </td>
             <td className="wrap">
               <Link href={nodeHref(node.id)} prefetch={false} className="font-strong">
-                {node.name}
+                {node.title ?? node.name}
               </Link>
+              {checks.get(node.id)?.url != null && (
+                <span className="note ml-2 wrap-anywhere">{checks.get(node.id)?.url}</span>
+              )}
               <Flags flags={node.flags} />
             </td>
             <td className="wide num">
               <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>
             </td>
-            <td className="wide wrap text-ink-2">{node.clusters.map((cluster) => cluster.id).join(', ')}</td>
             <td className="wide wrap text-ink-2">
-              {[node.labels.zone, node.labels.rack, hostName(node)].filter(Boolean).join(', ')}
+              {checks.has(node.id)
+                ? t('ui.check')
+                : node.clusters.map(({ id }) => nameOf('cluster', id)).join(', ')}
+            </td>
+            <td className="wide wrap text-ink-2">
+              {[node.labels.zone, node.labels.rack, nameOf('host', hostName(node) ?? '')]
+                .filter(Boolean)
+                .join(', ')}
             </td>
             <td className="num text-ink-2">{shownState(node) !== 'degraded' && since(node.since)}</td>
           </tr>

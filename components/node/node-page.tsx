@@ -4,10 +4,14 @@ import { CursorProvider } from '#components/charts/cursor.tsx';
 import { NodeActions } from '#components/maintenance/actions.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { StateLanes } from '#components/charts/state-lanes.tsx';
+import { CheckFacts } from '#components/checks/check-facts.tsx';
+import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { NodeSignals } from '#components/logs/node-signals.tsx';
 import { Fact } from '#components/marks/fact.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
+import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
 import { NodeCalls, NodeHost } from '#components/services/node-section.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { hostHref } from '#components/shell/hrefs.ts';
@@ -17,7 +21,6 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useGivenName } from '#components/summary/use-names.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
@@ -58,15 +61,14 @@ const Countdown = ({ node }: { node: NodeDto }) => {
   );
 };
 
-const Facts = ({ node }: { node: NodeDto }) => {
+const Facts = ({ node, check }: { node: NodeDto; check: string | undefined }) => {
   const t = useTranslations();
   const { now, since } = useTimes();
   const { zone, host } = placeOf(node);
-  const isOfCheck = useGivenName()(node.id) !== node.name;
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-3 border-t border-line-2 py-2.5">
-      {isOfCheck ? (
-        <Fact label={t('ui.watch.address')}>{node.name}</Fact>
+      {check !== undefined ? (
+        <CheckFacts id={check} address={node.name} />
       ) : (
         <Fact label={t('ui.cluster')}>
           {node.clusters.map((cluster) => (
@@ -75,7 +77,7 @@ const Facts = ({ node }: { node: NodeDto }) => {
               href={`/topology?cluster=${encodeURIComponent(cluster.id)}&node=${node.id}`}
               className="mr-2"
             >
-              {cluster.id}
+              <Name kind="cluster" id={cluster.id} />
               <span className="text-ink-3">, {t(`ui.role.${cluster.role}`)}</span>
             </Link>
           ))}
@@ -85,7 +87,7 @@ const Facts = ({ node }: { node: NodeDto }) => {
       {host !== undefined && (
         <Fact label={t('ui.host')}>
           <Link href={hostHref(host)} className="quiet">
-            {host}
+            <Name kind="host" id={host} />
           </Link>
         </Fact>
       )}
@@ -125,14 +127,16 @@ const Facts = ({ node }: { node: NodeDto }) => {
 
 const Page = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
-  const name = useGivenName()(node.id);
-  const sentence = useNodeSentence({ ...node, name }, node);
+  const check = useChecksByNode().get(node.id)?.id;
+  const sentence = useNodeSentence(node, node);
   const cutOffFrom = useSnapshot().clusters.find(({ summary }) =>
     summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
   );
   const isCutOff = cutOffFrom !== undefined && shownState(node) === 'up';
   const range = useRange();
   const of = { node: node.id };
+  // The history of a check outlasts a change of its address.
+  const whole = check === undefined ? of : { cluster: check };
   // The error of a check can be of any length.
   const isLong =
     !isMaintained(node) &&
@@ -150,14 +154,14 @@ const Page = ({ node }: { node: NodeDto }) => {
             isCutOff
               ? t('ui.node.cut-off', { node: node.name, cluster: cutOffFrom.name })
               : isLong
-                ? t('headline.failing', { name, state: node.state })
+                ? t('headline.failing', { name: check ?? node.title ?? node.name, state: node.state })
                 : sentence
           }
           className="flex-1 basis-72"
         >
           <p className="lede col-start-2 mt-1">
             <Conditions node={node} />
-            {isLong && sentence}
+            {isLong && node.failure !== undefined && t('check.reason', { ...node.failure })}
             {shownState(node) !== 'degraded' &&
               (node.failure === undefined || node.flags.includes('withheld')) &&
               node.suspicion.explain.text}
@@ -167,13 +171,13 @@ const Page = ({ node }: { node: NodeDto }) => {
               </span>
             )}
           </p>
-          <NodeActions node={node} />
+          <NodeActions node={node} check={check} />
         </Lead>
         {shownState(node) === 'suspect' && <Countdown node={node} />}
       </div>
-      <Facts node={node} />
-      <Availability of={of} state={shownState(node)} />
-      <OwnAlerts of={of} />
+      <Facts node={node} check={check} />
+      <Availability of={whole} state={shownState(node)} />
+      <OwnAlerts of={whole} />
       {!isWell && <Detection node={node} startsOpen />}
       <KeyCharts of={of} />
       <div className="flex gap-8 border-t border-line-2 py-3 max-xl:flex-col">
@@ -186,7 +190,7 @@ const Page = ({ node }: { node: NodeDto }) => {
           <NodeSignals node={node.id} spanMs={range.spanMs} />
           <section>
             <SectionHead title={t('ui.history')} note={t('ui.newest-first')} />
-            <EventList node={node.id} limit={12} />
+            <EventList {...whole} limit={12} />
           </section>
         </div>
         <div className="grid content-start gap-5 empty:hidden xl:w-[400px]">
@@ -194,6 +198,7 @@ const Page = ({ node }: { node: NodeDto }) => {
         </div>
       </div>
       {isWell && <Detection node={node} />}
+      {check !== undefined && <ClusterSensitivity cluster={check} />}
     </CursorProvider>
   );
 };

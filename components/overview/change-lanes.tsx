@@ -8,7 +8,7 @@ import { useWidth } from '#components/charts/use-width.ts';
 import { useZoom } from '#components/charts/use-zoom.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useNow } from '#components/shell/use-now.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
@@ -65,6 +65,7 @@ const codeOf = (word: string): MessageCode => {
 /** Leaders, nodes, alerts and faults on one time axis, over a range that ends at the page's time. */
 export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   const now = useNow();
   const [box, width] = useWidth<HTMLDivElement>();
   const { events } = useSnapshot();
@@ -117,7 +118,7 @@ export const ChangeLanes = ({ spanMs }: { spanMs: Ms }) => {
           ))}
           <EventMarks
             events={log.events.events.filter(isLeader)}
-            labelOf={({ cluster, title }) => cluster ?? title.text}
+            labelOf={({ cluster, title }) => (cluster === null ? title.text : nameOf('cluster', cluster))}
             scale={scale}
             y={ROW / 2}
             // Only through the rows that have no text.

@@ -2,10 +2,12 @@ import { useState } from 'react';
 
 import { useValues } from '#components/explore/use-answers.ts';
 import { Button } from '#components/marks/button.tsx';
+import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { StateMark } from '#components/marks/state.tsx';
 import { Expiry } from '#components/node/availability.tsx';
-import { nodeHref } from '#components/shell/hrefs.ts';
+import { checkHref, nodeHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -15,7 +17,8 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import { uptimeOf } from '#lib/model/clusters/uptime.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
-import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { checkIn } from '#lib/model/titles.ts';
+import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { hasNews, worstFirst } from './headline.ts';
@@ -40,8 +43,31 @@ const useReadings = (): Map<string | undefined, number>[] =>
       ),
   );
 
-/** Checks of one address each, worst first: their uptime, response time and certificate. */
-export const CheckTable = ({ checks }: { checks: readonly ClusterRowDto[] }) => {
+const ROW = 'flex flex-wrap items-center gap-x-4 gap-y-1 border-t border-line py-1.5';
+
+/** Links to a check, and says what it requests. */
+const CheckName = ({ id, node }: { id: string; node?: NodeRowDto | undefined }) => {
+  const url = checkIn(useSnapshot().naming, id)?.url ?? null;
+  return (
+    <>
+      <Link href={url === null ? nodeHref(node?.id ?? id) : checkHref(id)} className="mr-1 font-head">
+        <Name kind="cluster" id={id} />
+      </Link>{' '}
+      <span className="note">
+        {url === null ? node?.name !== id && node?.name : node?.failure?.error.includes(url) !== true && url}
+      </span>
+    </>
+  );
+};
+
+/** Checks of one address each, worst first: their uptime, response time and certificate. @param paused their ids */
+export const CheckTable = ({
+  checks,
+  paused,
+}: {
+  checks: readonly ClusterRowDto[];
+  paused: readonly string[];
+}) => {
   const t = useTranslations();
   const lang = useLang();
   const [isWhole, setWhole] = useState(false);
@@ -64,26 +90,23 @@ export const CheckTable = ({ checks }: { checks: readonly ClusterRowDto[] }) => 
     <section className="mb-5" data-testid="checks">
       <SectionHead title={t('ui.checks')} note={useRange().text} />
       <ul>
-        {shown.map(({ id, name }) => {
+        {shown.map(({ id }) => {
           const node = nodes.get(id);
           const responseMs = node?.state === 'down' ? undefined : responses?.get(node?.id);
           const expiresAt = expiries?.get(node?.id);
           return (
-            <li
-              key={id}
-              data-check={id}
-              className="flex flex-wrap items-center gap-x-4 gap-y-1 border-t border-line py-1.5"
-            >
+            <li key={id} data-check={id} className={ROW}>
               <span className="w-23">{node && <StateMark state={shownState(node)} />}</span>
               <span className="min-w-0 grow basis-48 wrap-anywhere">
-                <Link href={nodeHref(node?.id ?? id)} className="mr-1 font-head">
-                  {name}
-                </Link>{' '}
-                <span className="note">
-                  {node?.failure?.kind === 'delayed'
-                    ? t('check.reason', { ...node.failure })
-                    : (node?.failure?.error ?? (node?.name !== name && node?.name))}
-                </span>
+                <CheckName id={id} node={node} />
+                {node?.failure !== undefined && (
+                  <span className="note">
+                    {' '}
+                    {node.failure.kind === 'delayed'
+                      ? t('check.reason', { ...node.failure })
+                      : node.failure.error}
+                  </span>
+                )}
               </span>
               {expiresAt !== undefined && (
                 <span className="text-12 text-ink-2 max-sm:order-last">
@@ -98,6 +121,16 @@ export const CheckTable = ({ checks }: { checks: readonly ClusterRowDto[] }) => 
             </li>
           );
         })}
+        {paused.map((id) => (
+          <li key={id} data-check={id} className={ROW}>
+            <span className="w-23">
+              <Marked glyph="unknown" ink="text-ink-3" word={t('ui.watch.paused')} />
+            </span>
+            <span className="min-w-0 grow basis-48 wrap-anywhere">
+              <CheckName id={id} />
+            </span>
+          </li>
+        ))}
       </ul>
       {shown.length < checks.length && (
         <Button className="ghost" onClick={() => setWhole(true)}>

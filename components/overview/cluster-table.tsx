@@ -4,7 +4,7 @@ import { Sentences } from '#components/summary/sentences.tsx';
 import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { Button } from '#components/marks/button.tsx';
-import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
+import { Name, ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { AlertCount } from '#components/alerts/marks.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
@@ -19,7 +19,7 @@ import { LevelMark, StateCount } from '#components/marks/state.tsx';
 import { clusterHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
@@ -32,8 +32,6 @@ const SHOWN = 8;
 
 interface RowProps {
   readonly cluster: ClusterRowDto;
-  /** The short names of all voters and leaders. */
-  readonly names: ReadonlyMap<string, string>;
   readonly log: Log | undefined;
   /** Whether the headline is about this cluster. */
   readonly isFirst: boolean;
@@ -43,7 +41,20 @@ interface RowProps {
 const pageOf = ({ id, leader }: ClusterRowDto): string =>
   leader === null ? topologyHref(id) : clusterHref(id);
 
-const Leader = ({ cluster, names }: Pick<RowProps, 'cluster' | 'names'>) => {
+/** Beside its term and tenure. */
+const LEADER_CHARS = 18;
+
+const votersOf = ({ summary }: ClusterRowDto): string[] => summary.voters.map(({ node }) => node);
+
+const LeaderName = ({ cluster, node }: { cluster: ClusterRowDto; node: string }) => (
+  <ShortName
+    kind="node"
+    name={node}
+    among={useShortNames([node, ...votersOf(cluster)], LEADER_CHARS, 'node')}
+  />
+);
+
+const Leader = ({ cluster }: Pick<RowProps, 'cluster'>) => {
   const { since } = useTimes();
   const { leader } = cluster;
   if (leader?.state !== 'one' || leader.node === null) return <NoLeader leader={leader} />;
@@ -51,7 +62,7 @@ const Leader = ({ cluster, names }: Pick<RowProps, 'cluster' | 'names'>) => {
     <span className="flex flex-wrap items-center gap-x-1.5">
       <Glyph name="leader" />
       <Link href={nodeHref(leader.node)}>
-        <ShortName name={leader.node} among={names} />
+        <LeaderName cluster={cluster} node={leader.node} />
       </Link>
       {leader.term !== null && (
         <span className="text-12 text-ink-3">
@@ -77,7 +88,7 @@ const Suspicion = ({
   if (mostSuspect === null || nodes.suspect === 0 || nodes.down > 0) return null;
   return (
     <span className="float-right ml-4 flex items-center gap-2">
-      {mostSuspect.node}
+      <Name kind="node" id={mostSuspect.node} />
       <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
       <b className="text-suspect-ink">φ {phiText(mostSuspect.phi)}</b> / {phiText(mostSuspect.downLimit)}
     </span>
@@ -96,7 +107,7 @@ const Why = ({ cluster: { id, verdict } }: Pick<RowProps, 'cluster'>) => {
   );
 };
 
-const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
+const Row = ({ cluster, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
   const t = useTranslations();
   const { summary, quorum, verdict } = cluster;
   const isSaid = isFirst && summary.nodes.suspect === 0;
@@ -110,7 +121,7 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
         </td>
         <td className="wrap py-1">
           <Link href={pageOf(cluster)} className="mr-1 font-head">
-            {cluster.name}
+            <Name kind="cluster" id={cluster.id} />
           </Link>{' '}
           <span className="text-12 whitespace-nowrap text-ink-3">{cluster.system}</span>
         </td>
@@ -127,7 +138,7 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
               )}
             </td>
             <td data-testid={`leader-${cluster.id}`}>
-              <Leader cluster={cluster} names={names} />
+              <Leader cluster={cluster} />
             </td>
           </>
         )}
@@ -145,7 +156,7 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
               className="flex flex-wrap gap-x-3"
             >
               <span className="sr-only">
-                {t('alerts.firing')}, {cluster.name}:
+                {t('alerts.firing')}, {cluster.title ?? cluster.name}:
               </span>
               {firing.map((word) => (
                 <AlertCount key={word} word={word} count={summary.firing[word]} />
@@ -172,7 +183,7 @@ const Row = ({ cluster, names, log, isFirst, hasConsensus }: RowProps & { hasCon
 };
 
 /** A cluster on phones: two lines with the reason in between. The whole row links to the cluster's page. */
-const Phone = ({ cluster, names, log, isFirst }: RowProps) => {
+const Phone = ({ cluster, log, isFirst }: RowProps) => {
   const t = useTranslations();
   const { leader, quorum, summary, verdict } = cluster;
   return (
@@ -180,7 +191,7 @@ const Phone = ({ cluster, names, log, isFirst }: RowProps) => {
       <LevelMark level={verdict.level} />
       <span>
         <Link href={pageOf(cluster)} className="font-head after:absolute after:inset-0">
-          {cluster.name}
+          <Name kind="cluster" id={cluster.id} />
         </Link>{' '}
         <span className="text-12 whitespace-nowrap text-ink-3">{cluster.system}</span>
       </span>
@@ -200,7 +211,7 @@ const Phone = ({ cluster, names, log, isFirst }: RowProps) => {
               t('ui.none-needed')
             ) : leader.state === 'one' && leader.node !== null ? (
               <>
-                <Glyph name="leader" /> <ShortName name={leader.node} among={names} />
+                <Glyph name="leader" /> <LeaderName cluster={cluster} node={leader.node} />
               </>
             ) : (
               <>
@@ -231,19 +242,13 @@ export const ClusterTable = ({
   const t = useTranslations();
   const [isWhole, setWhole] = useState(false);
   const log = useLevelLog(clusters);
-  const names = useShortNames(
-    clusters.flatMap(({ leader, summary }) =>
-      [leader?.node ?? [], summary.voters.map(({ node }) => node)].flat(),
-    ),
-    16,
-  );
   const hasConsensus = clusters.some(({ quorum, leader }) => quorum !== null || leader !== null);
   const rows = clusters
     .filter((cluster, i) => {
       const { critical, warning } = cluster.summary.firing;
       return isWhole || i < SHOWN || hasNews(cluster) || critical + warning > 0;
     })
-    .map((cluster) => ({ cluster, names, log, isFirst: cluster === inHeadline }));
+    .map((cluster) => ({ cluster, log, isFirst: cluster === inHeadline }));
   return (
     <div className="mb-5">
       <div className="max-lg:hidden">
@@ -259,13 +264,17 @@ export const ClusterTable = ({
           className="table-fixed"
         >
           {rows.map((row) => (
-            <Row key={row.cluster.id} {...row} hasConsensus={hasConsensus} />
+            <WithinCluster key={row.cluster.id} id={row.cluster.id} members={votersOf(row.cluster)}>
+              <Row {...row} hasConsensus={hasConsensus} />
+            </WithinCluster>
           ))}
         </Table>
       </div>
       <ul className="lg:hidden">
         {rows.map((row) => (
-          <Phone key={row.cluster.id} {...row} />
+          <WithinCluster key={row.cluster.id} id={row.cluster.id} members={votersOf(row.cluster)}>
+            <Phone {...row} />
+          </WithinCluster>
         ))}
       </ul>
       {rows.length < clusters.length && (

@@ -12,7 +12,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useText, useTranslations } from '#components/translations.tsx';
 import { tellsOfMaintenance } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
@@ -140,6 +140,7 @@ const Row = ({ entry: { event, more } }: { entry: Entry }) => {
   const t = useTranslations();
   const { clock, since } = useTimes();
   const page = usePageOf(event);
+  const title = useText()(event.title);
   return (
     <li className={ROW} data-kind={event.kind}>
       <time className="whitespace-nowrap text-ink-3" dateTime={event.at}>
@@ -148,10 +149,10 @@ const Row = ({ entry: { event, more } }: { entry: Entry }) => {
       <Glyph name={glyphOf(event)} />
       <span>
         {page === null ? (
-          event.title.text
+          title
         ) : (
           <Link href={page} prefetch={false} className="hover:underline">
-            {event.title.text}
+            {title}
           </Link>
         )}
         {more > 0 && <span className="text-ink-3"> {t('ui.more-like-it', { count: more })}</span>}

@@ -15,7 +15,7 @@ export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] 
       Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
       Number(!hasPeers(a)) - Number(!hasPeers(b)) ||
       Number(a.quorum === null) - Number(b.quorum === null) ||
-      compareNaturally(a.name, b.name),
+      compareNaturally(a.title ?? a.name, b.title ?? b.name),
   );
 
 /** Whether something is wrong with a cluster. */

@@ -9,8 +9,10 @@ import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { InfrastructureSection, useWorst } from '#components/services/overview-section.tsx';
 import type { FirstServices } from '#components/services/overview-section.tsx';
+import { AddButton } from '#components/settings/add-button.tsx';
 import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
+import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
@@ -44,11 +46,11 @@ const HubOverview = dynamic(async () => (await import('#components/sites/hub-ove
   loading: () => <div className="skeleton mb-6 h-56" />,
 });
 
-const Topology = ({ cluster: { id, name } }: { cluster: ClusterRowDto }) => {
+const Topology = ({ cluster: { id, title = id } }: { cluster: ClusterRowDto }) => {
   const t = useTranslations();
   return (
     <section className="min-w-0" data-testid="worst-topology">
-      <SectionHead title={name}>
+      <SectionHead title={title}>
         <Link href={topologyHref(id)} className="quiet ml-auto text-12 whitespace-nowrap">
           {t('ui.open-map')}
         </Link>
@@ -122,7 +124,11 @@ const Nothing = () => {
 
 export const Overview = ({ firstServices }: { firstServices: FirstServices }) => {
   const router = useRouter();
-  const { clusters, status } = useSnapshot();
+  const { clusters, status, naming } = useSnapshot();
+  const { isPast } = useInstant();
+  const paused = Object.entries(naming.checks).flatMap(([id, { node }]) =>
+    node === null && !isPast ? id : [],
+  );
   const services = useWorst(firstServices);
   const kinds = useKinds(services);
   const sorted = worstFirst(kinds.clusters);
@@ -141,7 +147,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
         !isFleetAlone &&
         sorted.length > 0 && <ClusterTable clusters={sorted} inHeadline={worstFirst(clusters)[0]} />
       )}
-      {kinds.checks.length > 0 && <CheckTable checks={kinds.checks} />}
+      {kinds.checks.length + paused.length > 0 && <CheckTable checks={kinds.checks} paused={paused} />}
     </>
   );
   const isHub = status?.isHub === true;
@@ -167,7 +173,8 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
           <div className="mt-1.5 mb-5 flex items-start gap-x-6">
             <Verdict clusters={clusters} services={services} />
             {!isFleetAlone && clusters.length > 0 && <Totals clusters={sorted} />}
-            <span className="wide">
+            <span className="wide flex">
+              <AddButton />
               <EmbedButton panel="overview" />
             </span>
           </div>
@@ -175,6 +182,10 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
           {table}
         </>
       )}
+      {/* On a phone, the summary needs the whole width. A hub has its own head. */}
+      <div className={isHub ? 'mb-4' : 'phone mb-4'}>
+        <AddButton />
+      </div>
       {isDrawn ? (
         <div className="mb-6 grid gap-x-8 gap-y-6 lg:grid-cols-2">
           <Topology cluster={worst} />

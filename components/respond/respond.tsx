@@ -21,7 +21,7 @@ const SILENCED_MS = 2 * 3_600_000;
 
 type Action = 'acknowledge' | 'silence';
 
-const AlertList = ({ alerts }: { alerts: readonly AlertDto[] }) => {
+const AlertList = ({ alerts }: { alerts: readonly (AlertDto & { where: string })[] }) => {
   const t = useTranslations();
   const write = useText();
   return (
@@ -31,7 +31,7 @@ const AlertList = ({ alerts }: { alerts: readonly AlertDto[] }) => {
           <span className="flex flex-wrap items-center gap-x-3">
             <AlertMark alert={alert} />
             <b>{alert.rule}</b>
-            <span className="text-ink-2">{alert.node ?? alert.cluster ?? alert.labels.instance}</span>
+            <span className="text-ink-2">{alert.where}</span>
           </span>
           {alert.annotations.summary !== undefined && <span>{alert.annotations.summary}</span>}
           <span>

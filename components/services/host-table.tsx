@@ -2,8 +2,7 @@ import { Table } from '#components/marks/table.tsx';
 import { hostHref, nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useGivenName } from '#components/summary/use-names.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { HostDto } from '#lib/infrastructure/api/schema.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import { percentText } from '#lib/view/format/number.ts';
@@ -34,10 +33,11 @@ export const Utilization = ({ share }: { share: number | null }) => {
 
 const HostName = ({ name, node: id }: Pick<HostDto, 'name' | 'node'>) => {
   const node = useSnapshot().nodes.get(id ?? '');
-  const givenName = useGivenName();
-  if (id === null) return <b>{name}</b>;
+  const nameOf = useNameOf();
+  if (id === null) return <b>{nameOf('host', name)}</b>;
   const host = node && placeOf(node).host;
-  const given = givenName(id) === id ? name : givenName(id);
+  const titled = [host ?? name, name].find((each) => nameOf('host', each) !== each);
+  const given = titled === undefined ? (node?.title ?? name) : nameOf('host', titled);
   return (
     <>
       <Link href={host === undefined ? nodeHref(id) : hostHref(host)} className="font-strong">

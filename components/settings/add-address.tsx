@@ -13,9 +13,11 @@ import { isTyping } from '#components/shell/typing.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { suggestedName } from '#lib/model/targets/suggested-name.ts';
+import { defaultIntervalMs, suggestedIntervalMs } from '#lib/model/targets/suggested-interval.ts';
+import { isTargetName, nameFromTitle, suggestedName } from '#lib/model/targets/suggested-name.ts';
 import { servesMetrics, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
+import type { Ms } from '#lib/model/time.ts';
 import type { AddressReportDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -25,7 +27,10 @@ import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 import { DependencyField } from './dependency-field.tsx';
+import { IntervalField } from './interval-field.tsx';
 import { KeepMetricsField } from './keep-metrics-field.tsx';
+import { NameFields } from './name-fields.tsx';
+import type { Names } from './name-fields.tsx';
 import { TargetKind } from './target-kind.tsx';
 
 const TYPING_MS = 400;
@@ -33,7 +38,6 @@ const TYPING_MS = 400;
 const SHOWN = 5;
 /** Other targets get their dependencies when they are edited. */
 const NEEDS_STORE = ['patroni', 'vault', 'kubernetes-controllers'];
-const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
 /** Probes an address after the user stops typing. Entering the same address again repeats the probe. */
 const useAddressReport = (address: string, credentials: Credentials) => {
@@ -108,15 +112,15 @@ const Scraped = ({ members }: { members: AddressReportDto['found'][number]['memb
 };
 
 /** What the user has chosen. It outlasts the probes that follow a change of credentials. */
-interface Draft extends Check {
-  readonly name?: string;
+interface Draft extends Check, Names {
+  readonly intervalMs?: Ms;
 }
 
 const WatchForm = ({
   id,
   report,
   credentials,
-  draft: { name: typed, ...entered },
+  draft: { name: typed, title = '', intervalMs, ...entered },
   names,
   onChange,
   onAdded,
@@ -140,7 +144,15 @@ const WatchForm = ({
   const { address, scheme } = report;
   const check = checkFor(kind, { grpcService, dnsName, dnsType, ...entered });
   const taken = [...names, ...clusters.map((cluster) => cluster.id)];
-  const name = finding?.name ?? typed ?? suggestedName({ kind, address, path, ...check }, taken);
+  const name =
+    finding?.name ??
+    typed ??
+    nameFromTitle(title, taken) ??
+    suggestedName({ kind, address, path, ...check }, taken);
+  const suggestedMs = suggestedIntervalMs(kind, address);
+  // Without one, it gets the interval of the other targets of its name.
+  const chosenMs =
+    intervalMs ?? (suggestedMs === defaultIntervalMs(kind) || names.includes(name) ? null : suggestedMs);
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('post /api/targets', {
       body: {
@@ -149,13 +161,15 @@ const WatchForm = ({
         address,
         scheme,
         name,
+        ...(title.trim() === '' ? {} : { title }),
+        ...(suggestedMs === null || chosenMs === null ? {} : { intervalMs: chosenMs }),
         ...(takesCredentials(kind) ? { credentials } : {}),
         ...(NEEDS_STORE.includes(kind) && dependsOn.length > 0 ? { dependsOn } : {}),
         ...(keepMetrics && servesMetrics(kind) ? { keepMetrics } : {}),
         ...check,
       },
     });
-    toast(t('ui.watch.added', { address, name }));
+    toast(t('ui.watch.added', { address, name: title.trim() || name }));
     onAdded();
   });
   if (finding === undefined) return null;
@@ -175,22 +189,20 @@ const WatchForm = ({
         <p className="text-12 wrap-anywhere text-suspect-ink">{finding.failure}</p>
       )}
       {finding.kind === 'prometheus' && <Scraped members={finding.members} />}
-      <Field label={t('ui.watch.name')}>
-        <input
-          className="field font-mono"
-          value={name}
-          readOnly={finding.name !== undefined}
-          aria-invalid={!NAME.test(name)}
-          onChange={(event) => onChange({ name: event.target.value })}
+      <NameFields name={name} title={title} isFixed={finding.name !== undefined} onChange={onChange} />
+      {suggestedMs !== null && (
+        <IntervalField
+          key={kind}
+          firstMs={intervalMs ?? suggestedMs}
+          onChange={(ms) => onChange({ intervalMs: ms })}
         />
-        {!NAME.test(name) && <span className="text-12 text-suspect-ink">{t('ui.watch.name-rule')}</span>}
-      </Field>
+      )}
       <CheckFields kind={kind} value={check} onChange={onChange} />
       <KeepMetricsField kind={kind} value={keepMetrics} onChange={setKeepMetrics} />
       {NEEDS_STORE.includes(kind) && (
         <DependencyField name={name} value={dependsOn} onChange={setDependsOn} />
       )}
-      <Button type="submit" className="primary justify-self-start" disabled={isBusy || !NAME.test(name)}>
+      <Button type="submit" className="primary justify-self-start" disabled={isBusy || !isTargetName(name)}>
         {t('ui.watch.do', { name })}
       </Button>
       <Failure message={error} />

@@ -4,8 +4,10 @@ import { toast } from 'sonner';
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { isTargetName, nameFromTitle, suggestedName } from '#lib/model/targets/suggested-name.ts';
 import { CHECK_KINDS, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import type { TargetUrl } from '#lib/model/targets/target-url.ts';
 import { address as apiAddress } from '#lib/view/api.ts';
@@ -15,6 +17,8 @@ import { CheckFields, checkFor } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
+import { NameFields } from './name-fields.tsx';
+import type { Names } from './name-fields.tsx';
 
 /** Adds an address that this instance doesn't reach, so that the user has to say what runs there. */
 export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () => void }) => {
@@ -23,9 +27,14 @@ export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () =
   const [chosen, setChosen] = useState<string>();
   const [kind, setKind] = useState<string>(url.kind ?? 'heartbeat');
   const [check, setCheck] = useState<Check>(url.settings);
-  const [name, setName] = useState('');
+  const [names, setNames] = useState<Names>({});
   const [credentials, setCredentials] = useState<Credentials>({});
   const { address, scheme, path } = url;
+  const taken = useSnapshot().clusters.map(({ id }) => id);
+  const {
+    title = '',
+    name = nameFromTitle(title, taken) ?? suggestedName({ kind, address, path, ...check }, taken),
+  } = names;
   const via = chosen ?? observers[0]?.name;
   const { error, isBusy, submit } = useSubmit(async () => {
     await request('post /api/targets', {
@@ -35,12 +44,13 @@ export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () =
         scheme,
         path,
         name,
+        ...(title.trim() === '' ? {} : { title }),
         via,
         ...checkFor(kind, check),
         ...(takesCredentials(kind) ? { credentials } : {}),
       },
     });
-    toast(t('ui.watch.added', { address, name }));
+    toast(t('ui.watch.added', { address, name: title.trim() || name }));
     onAdded();
   });
   if (via === undefined) return null;
@@ -69,16 +79,7 @@ export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () =
           ))}
         </select>
       </Field>
-      <Field label={t('ui.watch.name')}>
-        <input
-          className="field font-mono"
-          required
-          pattern="[a-z0-9][a-z0-9._\-]{0,62}"
-          title={t('ui.watch.name-rule')}
-          value={name}
-          onChange={({ target }) => setName(target.value)}
-        />
-      </Field>
+      <NameFields name={name} title={title} onChange={(change) => setNames({ ...names, ...change })} />
       <CheckFields kind={kind} value={check} onChange={(change) => setCheck({ ...check, ...change })} />
       {takesCredentials(kind) && (
         <CredentialFields
@@ -88,7 +89,7 @@ export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () =
           onChange={setCredentials}
         />
       )}
-      <Button type="submit" className="primary justify-self-start" disabled={isBusy}>
+      <Button type="submit" className="primary justify-self-start" disabled={isBusy || !isTargetName(name)}>
         {t('ui.watch.do', { name })}
       </Button>
       <Failure message={error} />

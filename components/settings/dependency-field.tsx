@@ -1,6 +1,6 @@
 import { Field } from '#components/marks/field.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 
 /** Chooses the clusters and jobs that a target needs. Shows nothing while there are no others. */
 export const DependencyField = ({
@@ -13,6 +13,7 @@ export const DependencyField = ({
   onChange: (names: string[]) => void;
 }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   const others = useSnapshot().clusters.flatMap(({ id }) => (id === name || value.includes(id) ? [] : id));
   if (others.length + value.length === 0) return null;
   return (
@@ -21,14 +22,16 @@ export const DependencyField = ({
         <select className="field" value="" onChange={({ target }) => onChange([...value, target.value])}>
           <option value="">{t('ui.watch.add-dependency')}</option>
           {others.map((id) => (
-            <option key={id}>{id}</option>
+            <option key={id} value={id}>
+              {nameOf('cluster', id)}
+            </option>
           ))}
         </select>
       </Field>
       {value.map((id) => (
         <label key={id} className="flex items-center gap-2">
           <input type="checkbox" checked onChange={() => onChange(value.filter((other) => other !== id))} />
-          {id}
+          {nameOf('cluster', id)}
         </label>
       ))}
       <p className="note">{t('ui.watch.depends-on-note')}</p>

@@ -3,8 +3,10 @@ import { useState } from 'react';
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { TitleField } from '#components/titles/title-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { isCheck, isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { defaultIntervalMs } from '#lib/model/targets/suggested-interval.ts';
+import { isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl, urlSchemeOf } from '#lib/model/targets/target-url.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -14,6 +16,7 @@ import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
 import { DependencyField } from './dependency-field.tsx';
+import { IntervalField } from './interval-field.tsx';
 import { KeepMetricsField } from './keep-metrics-field.tsx';
 import { SensitivityFields } from './sensitivity-fields.tsx';
 import type { Sensitivity } from './sensitivity-fields.tsx';
@@ -30,7 +33,8 @@ export const EditTarget = ({
   onSaved: () => void;
 }) => {
   const t = useTranslations();
-  const [name, setName] = useState(target.name);
+  const [title, setTitle] = useState<string>();
+  const defaultMs = defaultIntervalMs(target.kind);
   const storedUrl = `${urlSchemeOf(target)}://${target.address}${target.path}`;
   const [url, setUrl] = useState(storedUrl);
   const [check, setCheck] = useState<Check>({});
@@ -65,7 +69,7 @@ export const EditTarget = ({
     await request('put /api/targets/{target}', {
       target: target.id,
       body: {
-        name,
+        title: title?.trim(),
         ...changedPlace(),
         intervalMs,
         zone,
@@ -82,26 +86,16 @@ export const EditTarget = ({
   });
   return (
     <form className="grid gap-3" onSubmit={submit}>
-      <Field label={t('ui.watch.name')}>
-        <input className="field font-mono" value={name} onChange={(event) => setName(event.target.value)} />
-      </Field>
+      <div className="grid gap-1">
+        <TitleField id={target.name} value={title ?? target.title ?? ''} onChange={setTitle} />
+        <p className="note">{t('titles.id-stays', { id: target.name })}</p>
+      </div>
       <Field label={t('ui.watch.address')}>
         <input className="field font-mono" value={url} onChange={(event) => changeUrl(event.target.value)} />
       </Field>
-      {(isCheck(target.kind) || target.kind === 'exporter') && (
+      {defaultMs !== null && (
         <div className="grid grid-cols-2 gap-3">
-          <Field label={t('ui.watch.interval')}>
-            <input
-              className="field w-full"
-              type="number"
-              required
-              min={1}
-              max={60}
-              step="any"
-              defaultValue={(target.intervalMs ?? (target.kind === 'exporter' ? 15_000 : 1000)) / 1000}
-              onChange={(event) => setIntervalMs(Math.round(1000 * Number(event.target.value)))}
-            />
-          </Field>
+          <IntervalField firstMs={target.intervalMs ?? defaultMs} onChange={setIntervalMs} />
           <Field label={t('ui.watch.zone')}>
             <input
               className="field w-full"

@@ -9,6 +9,7 @@ import { showFailure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { defaultIntervalMs } from '#lib/model/targets/suggested-interval.ts';
 import { formatTargetUrl } from '#lib/model/targets/target-url.ts';
 import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -62,7 +63,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
           <table className="grid-table">
             <TableHead
               columns={[
-                'ui.cluster',
+                'hosts.part-of',
                 'ui.address',
                 ['ui.watch.kind', 'max-sm:hidden'],
                 ['ui.watch.since', 'num max-sm:hidden'],
@@ -71,22 +72,35 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
             />
             <tbody>
               {targets.map((target) => {
-                const { id, name, address, kind, system, addedAt, targetCount, error, isPaused } = target;
+                const {
+                  id,
+                  name,
+                  title = name,
+                  address,
+                  kind,
+                  system,
+                  addedAt,
+                  targetCount,
+                  error,
+                  isPaused,
+                } = target;
+                const intervalMs = target.intervalMs ?? defaultIntervalMs(kind);
                 return (
                   <tr key={id} data-own-target={address}>
                     <td className="wrap wrap-anywhere">
-                      {name}
+                      {title}
                       {isPaused && <span className="note ml-2">{t('ui.watch.paused')}</span>}
+                      {title !== name && <span className="note block">{name}</span>}
                     </td>
                     <td className="wrap font-mono text-12 wrap-anywhere">
                       {formatTargetUrl(target)}
                       {error !== null && <p className="text-down-ink">{error}</p>}
                     </td>
                     <td className="max-sm:hidden">
-                      {target.intervalMs === undefined ? (
+                      {intervalMs === null ? (
                         <TargetKind kind={kind} system={system} />
                       ) : (
-                        t('ui.watch.kind-every', { kind, intervalMs: target.intervalMs })
+                        t('ui.watch.kind-every', { kind, intervalMs })
                       )}
                       {targetCount !== null && (
                         <span className="note ml-2">{t('ui.scrapers', { count: targetCount })}</span>
@@ -96,7 +110,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                     {!isReadOnly && (
                       <td className="num">
                         <span className="inline-flex gap-2 max-sm:flex-col max-sm:py-2">
-                          <DialogButton label={t('ui.watch.edit')} title={name} shape="drawer">
+                          <DialogButton label={t('ui.watch.edit')} title={title} shape="drawer">
                             {(close) => (
                               <EditTarget
                                 target={target}

@@ -6,6 +6,7 @@ import { ForEditors } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { StateMark } from '#components/marks/state.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { Table } from '#components/marks/table.tsx';
@@ -15,6 +16,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
+import { UnusedTitles } from '#components/titles/unused-titles.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
@@ -137,8 +139,12 @@ const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets']
               <td>
                 <StateMark state={target.state} />
               </td>
-              <td>{target.node}</td>
-              <td className="wide">{target.job}</td>
+              <td className="wrap">
+                <Name kind="node" id={target.node} />
+              </td>
+              <td className="wide">
+                <Name kind="cluster" id={target.job} />
+              </td>
               {!isPast && (
                 <>
                   <td className="wrap font-mono text-12">
@@ -280,6 +286,7 @@ export const Targets = () => {
       </h1>
       <p className="lede mb-5 mt-1">{t('ui.targets-lede')}</p>
       <Failure message={(error ?? probeError)?.message} className="mb-4" />
+      {!isPast && <UnusedTitles />}
       <OwnTargets
         onChange={() => {
           rescrape();

@@ -1,7 +1,10 @@
+import type { Route } from 'next';
+
 /** The pages of what is monitored. */
 export const nodeHref = (id: string): string => `/nodes/${encodeURIComponent(id)}`;
 export const hostHref = (name: string): string => `/hosts/${encodeURIComponent(name)}`;
 export const clusterHref = (id: string): string => `/clusters/${encodeURIComponent(id)}`;
+export const checkHref = (id: string): string => `/checks/${encodeURIComponent(id)}`;
 export const topologyHref = (cluster: string): string => `/topology?cluster=${encodeURIComponent(cluster)}`;
 export const incidentHref = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 export const ruleHref = (id: string): string => `/rules/${encodeURIComponent(id)}`;
@@ -16,3 +19,14 @@ export const traceHref = (id: string, span?: string): string =>
 /** @param q the search */
 export const logsHref = (q: string, options: Readonly<Record<string, string>> = {}): string =>
   `/logs?${new URLSearchParams({ ...(q === '' ? {} : { q }), ...options }).toString()}`;
+
+/** For a redirect that keeps the time and the range of its page. */
+export const withQuery = (
+  path: string,
+  params: Readonly<Record<string, string | string[] | undefined>>,
+): Route => {
+  const query = new URLSearchParams(
+    Object.entries(params).flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : [])),
+  );
+  return (query.size === 0 ? path : `${path}?${query.toString()}`) as Route; // a route with its query
+};

@@ -7,6 +7,7 @@ import { address } from '#lib/view/api.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { Naming } from '#lib/model/titles.ts';
 import { getJson } from '#lib/view/client/http.ts';
 import { emptySnapshot, latest, subscriptions } from '#lib/view/client/live-store.ts';
 import type { Snapshot } from '#lib/view/client/live-store.ts';
@@ -27,8 +28,9 @@ const NODES = 20_000;
 const EVENTS = 200;
 
 const readPast = async ([, at, lang]: readonly [string, string, Lang]): Promise<Snapshot> => {
-  const [status, clusters, nodes, events] = await Promise.all([
+  const [status, naming, clusters, nodes, events] = await Promise.all([
     getJson(address('/api/status', { at, lang })),
+    getJson(address('/api/titles')),
     getJson(address('/api/clusters', { at, lang })),
     getJson(address('/api/nodes', { at, lang, limit: NODES })),
     getJson(address('/api/events', { to: at, lang, limit: EVENTS })),
@@ -37,6 +39,7 @@ const readPast = async ([, at, lang]: readonly [string, string, Lang]): Promise<
     ...emptySnapshot,
     at: clusters.at,
     status,
+    naming,
     clusters: clusters.clusters,
     nodes: new Map(nodes.nodes.map((node) => [node.id, node])),
     events: events.events,
@@ -56,6 +59,7 @@ const usePast = (at: string | null, lang: Lang): Snapshot => {
 /** The server's data when it rendered the page, shown until the first frame of the stream. */
 export interface FirstSnapshot {
   readonly status: StatusDto;
+  readonly naming: Naming;
   /** Null: there are too many, or they could not be read. */
   readonly clusters: ClustersDto | null;
 }
@@ -93,7 +97,14 @@ export const useSnapshot = (): Snapshot => {
   if (isPast) return past;
   if (live.at !== null || first === null) return live;
   const { at = null, clusters = emptySnapshot.clusters } = first.clusters ?? read ?? {};
-  return { ...emptySnapshot, rejected: live.rejected, at, status: first.status, clusters };
+  return {
+    ...emptySnapshot,
+    rejected: live.rejected,
+    at,
+    status: first.status,
+    naming: first.naming,
+    clusters,
+  };
 };
 
 /** Whether the snapshot has its nodes. The clusters arrive with the page, the nodes only with the first update. */

@@ -4,19 +4,22 @@ import { toast } from 'sonner';
 import { useSWRConfig } from 'swr';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
-import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import { useBetween, useNameOf, useText, useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { SearchDto } from '#lib/status/search-schema.ts';
 import { withoutBasePath } from '#lib/model/base-path.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
+import { checkIn } from '#lib/model/titles.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { Overlay } from './dialog.tsx';
 import { Failure, showFailure } from './failure.tsx';
-import { clusterHref, incidentHref, nodeHref, ruleHref, serviceHref } from './hrefs.ts';
+import { checkHref, clusterHref, hostHref, incidentHref, nodeHref, ruleHref, serviceHref } from './hrefs.ts';
+import { useSnapshot } from './live.ts';
 import { PAGES } from './pages.ts';
 import { useJson, useRead } from './read.ts';
 import { useDebounced } from './use-debounced.ts';
@@ -77,6 +80,9 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
   const t = useTranslations();
   const write = useText();
   const between = useBetween();
+  const nameOf = useNameOf();
+  const { naming, nodes } = useSnapshot();
+  const checks = useChecksByNode();
   if (found === undefined) return [];
   const hit = (id: string, text: string, href: string, more: Partial<Entry> = {}): Entry => ({
     id: `${href} ${id}`,
@@ -87,17 +93,40 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
   return [
     {
       heading: t('ui.clusters'),
-      entries: found.clusters.map(({ id, name, verdict: { level } }) =>
-        hit(id, name, clusterHref(id), { glyph: LEVEL_GLYPH[level], note: t(`ui.level.${level}`) }),
-      ),
+      entries: found.clusters
+        .filter(({ id }) => checkIn(naming, id)?.url == null)
+        .map(({ id, verdict: { level } }) =>
+          hit(id, nameOf('cluster', id), clusterHref(id), {
+            glyph: LEVEL_GLYPH[level],
+            note: t(`ui.level.${level}`),
+          }),
+        ),
+    },
+    {
+      heading: t('ui.checks'),
+      entries: found.checks.map(({ id, url }) => {
+        const node = nodes.get(checkIn(naming, id)?.node ?? '');
+        return hit(id, nameOf('cluster', id), checkHref(id), {
+          glyph: node === undefined ? 'unknown' : shownState(node),
+          note: url,
+        });
+      }),
     },
     {
       heading: t('ui.nodes'),
-      entries: found.nodes.map(({ id, name, clusters, ...node }) =>
-        hit(id, name, nodeHref(id), {
-          glyph: shownState(node),
-          note: clusters.map((each) => each.id).join(', '),
-        }),
+      entries: found.nodes
+        .filter(({ id }) => !found.checks.some((check) => check.id === checks.get(id)?.id))
+        .map(({ id, name, clusters, ...node }) =>
+          hit(id, nameOf('node', name), nodeHref(id), {
+            glyph: shownState(node),
+            note: clusters.map((each) => nameOf('cluster', each.id)).join(', '),
+          }),
+        ),
+    },
+    {
+      heading: t('hosts.title'),
+      entries: found.hosts.map(({ id: host }) =>
+        hit(host, nameOf('host', host), hostHref(host), nameOf('host', host) === host ? {} : { note: host }),
       ),
     },
     {
@@ -114,7 +143,7 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
       entries: found.alerts.map(({ id, rule, severity, cluster, node }) =>
         hit(id, rule, `/alerts?alert=${encodeURIComponent(id)}`, {
           glyph: severity,
-          note: node ?? cluster ?? '',
+          note: nameOf('subject', node ?? cluster ?? ''),
         }),
       ),
     },
@@ -254,7 +283,7 @@ const Finder = ({
   );
 };
 
-/** Finds nodes, clusters, incidents, alerts, rules, dashboards, views, pages and commands by their words. */
+/** Finds nodes, clusters, checks, hosts, incidents, alerts, rules, dashboards, views, pages and commands by their words. */
 export const Palette = ({
   open,
   onClose,

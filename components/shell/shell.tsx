@@ -9,7 +9,8 @@ import { useRights } from '#components/accounts/rights.tsx';
 import { Maintenance } from '#components/alerts/maintenance.tsx';
 import { DowntimesProvider } from '#components/charts/downtimes.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
-import { LangProvider, useTranslations } from '#components/translations.tsx';
+import { LazyAddDialog } from '#components/settings/add-button.tsx';
+import { LangProvider, TitlesProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
 import { syncClock } from '#lib/view/client/server-clock.ts';
 
@@ -107,7 +108,7 @@ const Failure = () => {
   );
 };
 
-type Opened = 'faults' | 'help' | 'palette' | 'time';
+type Opened = 'add' | 'faults' | 'help' | 'palette' | 'time';
 
 /** What the palette can do besides opening pages. */
 const useCommands = (open: (next: Opened) => void): Entry[] => {
@@ -120,6 +121,7 @@ const useCommands = (open: (next: Opened) => void): Entry[] => {
     return true;
   };
   return [
+    ...(isEditor && !isPast ? [{ id: 'add', text: t('palette.add'), run: opening('add') }] : []),
     { id: 'time', text: t('palette.time'), keys: 't', run: opening('time') },
     ...(isPast ? [{ id: 'now', text: t('palette.now'), keys: '.', run: () => void goTo(null) }] : []),
     ...(isDemo && !isPast && isEditor
@@ -220,11 +222,16 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         text={searched}
         setText={setSearched}
       />
+      <LazyAddDialog open={open === 'add'} onClose={() => setOpen(null)} />
       <Help open={open === 'help'} onClose={() => setOpen(null)} />
       <Toaster position="bottom-right" style={{ fontFamily: 'inherit' }} />
     </div>
   );
 };
+
+const Titled = ({ children }: { children: React.ReactNode }) => (
+  <TitlesProvider value={useSnapshot().naming.titles}>{children}</TitlesProvider>
+);
 
 /** Sets the clock by the time at which the server rendered the page. Scripts may start long after it arrived. */
 const syncWithPage = (first: FirstSnapshot | null): void => {
@@ -252,9 +259,11 @@ export const Shell = ({
     <LangProvider value={lang}>
       <FirstProvider value={first}>
         <Timed>
-          <Frame>
-            <DowntimesProvider>{children}</DowntimesProvider>
-          </Frame>
+          <Titled>
+            <Frame>
+              <DowntimesProvider>{children}</DowntimesProvider>
+            </Frame>
+          </Titled>
         </Timed>
       </FirstProvider>
     </LangProvider>

@@ -1,5 +1,5 @@
 import { Keyboard, Search, Zap } from 'lucide-react';
-import { usePathname, useRouter, useSearchParams } from 'next/navigation';
+import { usePathname } from 'next/navigation';
 
 import { useRights } from '#components/accounts/rights.tsx';
 import { useReader } from '#components/accounts/reader.tsx';
@@ -8,13 +8,12 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import { clockTime } from '#lib/view/format/time.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
-import { clusterHref, topologyHref } from './hrefs.ts';
+import { ClusterPicker } from './cluster-picker.tsx';
 import { useInstant } from './instant.tsx';
-import { Link, useHref } from './link.tsx';
+import { Link } from './link.tsx';
 import { useSnapshot } from './live.ts';
 import { LostBand } from './lost-connection.tsx';
 import { LanguageButton, ThemeButton } from './preference-buttons.tsx';
-import { mayLeave } from './unsaved.ts';
 import { useBrowserClock, useStoppedAt } from './use-now.ts';
 
 const STALE_MS = 10_000;
@@ -69,40 +68,6 @@ const SnapshotAge = () => {
         <b>{t('ui.age', { ageMs: Math.round(ageMs / 100) * 100 })}</b>
       )}
     </span>
-  );
-};
-
-const ClusterPicker = () => {
-  const t = useTranslations();
-  const router = useRouter();
-  const href = useHref();
-  const path = usePathname();
-  const named = useSearchParams().get('cluster') ?? '';
-  const { clusters } = useSnapshot();
-  if (clusters.length === 0) return null;
-  const consensusOf = path.startsWith('/clusters/')
-    ? decodeURIComponent(path.slice('/clusters/'.length))
-    : '';
-  const pageOf = (id: string): string =>
-    id === '' ? '/' : consensusOf === '' ? topologyHref(id) : clusterHref(id);
-  return (
-    <select
-      className="select max-w-52 min-w-0"
-      aria-label={t('ui.pick-cluster')}
-      value={consensusOf === '' ? (path === '/topology' ? named : '') : consensusOf}
-      onChange={(event) => {
-        if (mayLeave()) router.push(href(pageOf(event.target.value)));
-      }}
-    >
-      <option value="">
-        {t('ui.all-clusters')} ({clusters.length})
-      </option>
-      {clusters.map((cluster) => (
-        <option key={cluster.id} value={cluster.id}>
-          {cluster.name}
-        </option>
-      ))}
-    </select>
   );
 };
 

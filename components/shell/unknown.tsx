@@ -2,6 +2,7 @@
 
 import { useParams } from 'next/navigation';
 
+import { Name } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
 
 import { clusterHref } from './hrefs.ts';
@@ -38,14 +39,25 @@ export const UnknownCluster = () => {
         <>
           <p className="lede mb-3">{t('consensus.known')}</p>
           <ul className="flex flex-wrap gap-2">
-            {clusters.map(({ id, name }) => (
+            {clusters.map(({ id }) => (
               <li key={id}>
-                <ButtonLink href={clusterHref(id)}>{name}</ButtonLink>
+                <ButtonLink href={clusterHref(id)}>
+                  <Name kind="cluster" id={id} />
+                </ButtonLink>
               </li>
             ))}
           </ul>
         </>
       )}
+    </Unknown>
+  );
+};
+
+export const UnknownCheck = () => {
+  const t = useTranslations();
+  return (
+    <Unknown title={t('checks.unknown', { id: useName('check') })}>
+      <ButtonLink href="/">{t('ui.to-overview')}</ButtonLink>
     </Unknown>
   );
 };

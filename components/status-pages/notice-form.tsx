@@ -2,8 +2,10 @@ import { useState } from 'react';
 
 import { Choice } from '#components/marks/choice.tsx';
 import { Field } from '#components/marks/field.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
+import { publicName } from '#lib/model/clusters/public-name.ts';
 import { INCIDENT_STATES, MAINTENANCE_STATES } from '#lib/status-pages/api/schema.ts';
 import type { Notice, StatusPage, UpdateDraft } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -84,6 +86,7 @@ export const NoticeForm = ({
   const t = useTranslations();
   const [before] = useState(notice);
   const [title, setTitle] = useState(notice?.title ?? '');
+  const { titles } = useSnapshot().naming;
   const [clusters, setClusters] = useState(
     notice?.clusters ??
       page.components.flatMap(({ cluster }) =>
@@ -122,7 +125,7 @@ export const NoticeForm = ({
       <PublicText label={t('dashboards.panel-title')} value={title} onChange={setTitle} />
       <fieldset className="flex flex-wrap gap-x-4 gap-y-1">
         <legend className="note">{t('status.affects')}</legend>
-        {page.components.map(({ cluster, name }) => (
+        {page.components.map(({ cluster, ...component }) => (
           <label key={cluster} className="flex min-h-6 items-center gap-2 wrap-anywhere">
             <input
               type="checkbox"
@@ -133,7 +136,7 @@ export const NoticeForm = ({
                 )
               }
             />
-            {name}
+            {publicName({ cluster, ...component }, titles)}
           </label>
         ))}
       </fieldset>

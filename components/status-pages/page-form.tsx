@@ -4,7 +4,10 @@ import { Button } from '#components/marks/button.tsx';
 import { Choice } from '#components/marks/choice.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { followsTitle, publicName } from '#lib/model/clusters/public-name.ts';
+import { titleIn } from '#lib/model/titles.ts';
+import type { Titles } from '#lib/model/titles.ts';
 import type { PageDraft, StatusPage } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -29,7 +32,10 @@ const slugOf = (title: string): string =>
     ?.join('-')
     .slice(0, 63) ?? '';
 
-/** Public names begin empty, because Quorate's own names often contain hosts. */
+/** An id with an address or a port in it isn't proposed as a public name. */
+const proposedName = (id: string, titles: Titles): string =>
+  titleIn(titles, 'cluster', id) ?? (/\.|\d\d/.test(id) ? '' : id);
+
 const ComponentFields = ({
   chosen,
   onChange,
@@ -38,36 +44,49 @@ const ComponentFields = ({
   onChange: (chosen: Components) => void;
 }) => {
   const t = useTranslations();
-  const { clusters } = useSnapshot();
+  const nameOf = useNameOf();
+  const {
+    clusters,
+    naming: { titles },
+  } = useSnapshot();
+  const named = (cluster: string, name: string): Components[number] => ({
+    cluster,
+    name,
+    followsTitle: name === nameOf('cluster', cluster),
+  });
   const others = clusters
     .filter(({ id }) => !chosen.some(({ cluster }) => cluster === id))
-    .toSorted((a, b) => a.name.localeCompare(b.name));
+    .toSorted((a, b) => nameOf('cluster', a.id).localeCompare(nameOf('cluster', b.id)));
   return (
     <>
-      {chosen.map(({ cluster, name }, i) => (
-        <div key={cluster} className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-2 wrap-anywhere">
-          <Field label={t('status.public-name', { name: cluster })}>
+      {chosen.map((component, i) => (
+        <div
+          key={component.cluster}
+          className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-2 wrap-anywhere"
+        >
+          <Field label={t('status.public-name', { name: component.cluster })}>
             <input
               className="field"
               required
               maxLength={200}
-              value={name}
-              onChange={({ target }) => onChange(chosen.with(i, { cluster, name: target.value }))}
+              value={publicName(component, titles)}
+              onChange={({ target }) => onChange(chosen.with(i, named(component.cluster, target.value)))}
             />
           </Field>
           <Button
-            aria-label={`${t('ui.watch.remove')} ${cluster}`}
+            aria-label={`${t('ui.watch.remove')} ${nameOf('cluster', component.cluster)}`}
             onClick={() => onChange(chosen.toSpliced(i, 1))}
           >
             {t('ui.watch.remove')}
           </Button>
+          {followsTitle(component) && <p className="note col-span-2 -mt-1">{t('status.follows-title')}</p>}
         </div>
       ))}
       <Choice
         label={t('status.add')}
         value=""
-        options={[['', '…'], ...others.map(({ id, name }) => [id, name] as const)]}
-        onChange={(cluster) => onChange([...chosen, { cluster, name: '' }])}
+        options={[['', '…'], ...others.map(({ id }) => [id, nameOf('cluster', id)] as const)]}
+        onChange={(cluster) => onChange([...chosen, named(cluster, proposedName(cluster, titles))])}
       />
     </>
   );
@@ -79,7 +98,7 @@ export const PageForm = ({ page, onDone }: { page?: StatusPage; onDone: () => vo
   const [before] = useState(page);
   const [body, setBody] = useState<PageDraft>(page ?? EMPTY);
   const change = (changes: Partial<PageDraft>): void => setBody({ ...body, ...changes });
-  const followsTitle = before === undefined && body.slug === slugOf(body.title);
+  const isSlugDerived = before === undefined && body.slug === slugOf(body.title);
   const send = (): Promise<unknown> =>
     before === undefined
       ? request('post /api/status-pages', { body })
@@ -89,7 +108,7 @@ export const PageForm = ({ page, onDone }: { page?: StatusPage; onDone: () => vo
       <PublicText
         label={t('dashboards.panel-title')}
         value={body.title}
-        onChange={(title) => change({ title, slug: followsTitle ? slugOf(title) : body.slug })}
+        onChange={(title) => change({ title, slug: isSlugDerived ? slugOf(title) : body.slug })}
       />
       <PublicText label={t('status.slug')} value={body.slug} onChange={(slug) => change({ slug })} />
       <PublicText

@@ -12,6 +12,7 @@ import { useBaseUrl } from '#components/shell/use-base-url.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { withBasePath } from '#lib/model/base-path.ts';
+import { publicName } from '#lib/model/clusters/public-name.ts';
 import type { Notice, StatusPage } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -58,7 +59,7 @@ const NoticeRow = ({ page, notice }: { page: StatusPage; notice: Notice }) => {
 const PageSection = ({ page, notices }: { page: StatusPage; notices: readonly Notice[] }) => {
   const t = useTranslations();
   const base = useBaseUrl();
-  const { clusters } = useSnapshot();
+  const { clusters, naming } = useSnapshot();
   const [shown, setShown] = useState(NOTICES_AT_ONCE);
   const { id, version, slug, title, isPublished, components } = page;
   const path = isPublished ? `/status/${slug}` : `/api/status-pages/${id}/preview`;
@@ -76,9 +77,9 @@ const PageSection = ({ page, notices }: { page: StatusPage; notices: readonly No
         {isPublished && <CopyButton text={base + path} />}
       </div>
       <ul>
-        {components.map(({ cluster, name }) => (
+        {components.map(({ cluster, ...component }) => (
           <li key={cluster}>
-            {name} <span className="note">{cluster}</span>{' '}
+            {publicName({ cluster, ...component }, naming.titles)} <span className="note">{cluster}</span>{' '}
             {!clusters.some((each) => each.id === cluster) && (
               <span className="text-suspect-ink">{t('incidents.state.unmonitored')}</span>
             )}

@@ -1,33 +1,23 @@
-import { ShortName } from '#components/marks/short-name.tsx';
-import { hostHref, nodeHref, serviceHref, topologyHref } from '#components/shell/hrefs.ts';
+import { checkHref, hostHref, nodeHref, serviceHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useBetween, useText, useTranslations } from '#components/translations.tsx';
+import {
+  useBetween,
+  useNameOf,
+  useTextWithNames,
+  useTranslations,
+  WithinCluster,
+} from '#components/translations.tsx';
 import type { SummaryDto } from '#lib/events/api/schema.ts';
-import { visible } from '#lib/messages/visible.ts';
+import { isolated } from '#lib/messages/visible.ts';
 import type { Text } from '#lib/model/text.ts';
-
-import { useNames } from './use-names.ts';
+import { checkIn } from '#lib/model/titles.ts';
+import type { NameOf } from '#lib/model/titles.ts';
 
 /** Its `text` is shown until the page is interactive. */
 type Sentence = Text & { readonly text?: string };
 export type Subject = SummaryDto['subjects'][number];
 
-/** The parameters of messages that hold names, and of what. */
-const NAMED: Readonly<Record<string, Subject['kind']>> = {
-  name: 'cluster',
-  names: 'cluster',
-  cluster: 'cluster',
-  dependency: 'cluster',
-  node: 'node',
-  nodes: 'node',
-  others: 'node',
-  links: 'node',
-  from: 'node',
-  to: 'node',
-  service: 'service',
-  services: 'service',
-};
 /** Stands for a name while its sentence is translated. Searching for the name would also find words such as "a". */
 const PLACEHOLDER = /⟦(\d+⟧[,.，。]?)/;
 
@@ -44,32 +34,33 @@ export const SubjectName = ({
   subject: Subject;
   isLink: boolean;
 }) => {
-  const names = useNames();
-  const short = <ShortName name={visible(name)} among={names} />;
+  const nameOf = useNameOf();
+  const { naming } = useSnapshot();
+  const shown = isolated(kind === 'zone' || kind === 'rack' ? name : nameOf(kind, name));
+  const isCheck = kind === 'cluster' && checkIn(naming, id)?.url != null;
+  const own = { title: shown === name ? undefined : name, 'data-name': name, children: shown };
   return isLink ? (
-    <Link href={(HREFS[kind] ?? topologyHref)(id)} className="quiet inline-block max-w-full">
-      {short}
-    </Link>
+    <Link
+      {...own}
+      href={(isCheck ? checkHref : (HREFS[kind] ?? topologyHref))(id)}
+      className="quiet inline-block max-w-full"
+    />
   ) : (
-    <span className="inline-block max-w-full">{short}</span>
+    <span {...own} className="inline-block max-w-full" />
   );
 };
 
-/**
- * Sentences with short names.
- * @param onMore called with the kind of names whose count was chosen. Without it, names are no links
- */
-export const Sentences = ({
-  texts,
-  subjects = [],
-  onMore,
-}: {
-  texts: readonly Sentence[];
-  subjects?: readonly Subject[];
-  onMore?: (kind: Subject['kind']) => void;
-}) => {
+interface SentencesProps {
+  readonly texts: readonly Sentence[];
+  readonly subjects?: readonly Subject[];
+  /** Is called with the kind of names whose count was chosen. Without it, names are no links. */
+  readonly onMore?: (kind: Subject['kind']) => void;
+}
+
+const Written = ({ texts, subjects = [], onMore }: SentencesProps) => {
   const t = useTranslations();
-  const write = useText();
+  const write = useTextWithNames();
+  const nameOf = useNameOf();
   const between = useBetween();
   const { nodes, clusters } = useSnapshot();
   const pieces: React.ReactNode[] = [];
@@ -85,23 +76,12 @@ export const Sentences = ({
       (kind === 'node' ? nodes.get(name) : clusters.find((each) => kind === 'cluster' && each.name === name));
     return found && <SubjectName subject={{ kind, id: found.id, name }} isLink={onMore !== undefined} />;
   };
-  const marked = ({ code, params, text = '' }: Sentence): string => {
-    const entries = Object.entries(params).map(([param, value]) => {
-      const host = subjects.find(({ kind, name }) => kind === 'host' && value === `host ${name}`);
-      if (host !== undefined && onMore !== undefined)
-        return [param, `host ⟦${pieces.push(<SubjectName subject={host} isLink />) - 1}⟧`];
-      const kind = NAMED[param];
-      if (kind === undefined || typeof value !== 'string') return [param, value];
-      const parts = value.split(/(, | → )/).map((part) => {
-        const piece = pieceOf(part, kind);
-        return piece === undefined ? part : `⟦${pieces.push(piece) - 1}⟧`;
-      });
-      return [param, parts.join('')];
-    });
-    return write({ code, params: Object.fromEntries(entries), text });
+  const placeholderOf: NameOf = (kind, name) => {
+    const piece = kind === 'subject' ? undefined : pieceOf(name, kind);
+    return piece === undefined ? nameOf(kind, name) : `⟦${pieces.push(piece) - 1}⟧`;
   };
   return texts
-    .map(marked)
+    .map((text) => write({ text: '', ...text }, placeholderOf))
     .join(between)
     .split(PLACEHOLDER)
     .map((part, i) => {
@@ -115,4 +95,18 @@ export const Sentences = ({
         </span>
       );
     });
+};
+
+/** Sentences whose names don't break. If they are about one cluster, its members are named without it. */
+export const Sentences = (props: SentencesProps) => {
+  const { cluster: [only, second] = [], node = [] } = Object.groupBy(
+    props.subjects ?? [],
+    ({ kind }) => kind,
+  );
+  if (only === undefined || second !== undefined) return <Written {...props} />;
+  return (
+    <WithinCluster id={only.id} members={node.map(({ id }) => id)}>
+      <Written {...props} />
+    </WithinCluster>
+  );
 };

@@ -1,5 +1,6 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { clusterHref } from '#components/shell/hrefs.ts';
@@ -36,7 +37,11 @@ export const ClusterHead = ({ cluster }: { cluster: ClusterDto }) => {
             data-testid="leader"
           >
             <Glyph name={leader.state === 'one' ? 'leader' : 'claim'} />
-            {leader.node ?? t(leader.state === 'contested' ? 'ui.contested' : 'ui.no-leader')}
+            {leader.node === null ? (
+              t(leader.state === 'contested' ? 'ui.contested' : 'ui.no-leader')
+            ) : (
+              <Name kind="node" id={leader.node} />
+            )}
             {leader.term !== null && (
               <span className="text-ink-3">
                 <TermText term={leader.term} />

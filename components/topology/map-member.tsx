@@ -126,7 +126,14 @@ export const MapMember = ({
   const role =
     (cluster.leader === null ? member.nativeRole : null) ?? (hasRole ? t(`ui.role.${member.role}`) : '');
   const phi = `φ ${phiText(member.phi)}`;
-  const facts = new Set([row?.name ?? member.node, role, phi, t(`ui.state.${member.state}`), note, extra]);
+  const facts = new Set([
+    row?.title ?? row?.name ?? member.node,
+    role,
+    phi,
+    t(`ui.state.${member.state}`),
+    note,
+    extra,
+  ]);
   const summary = [...facts].filter(Boolean).join(', ');
   const line = labelAt === 'above' || labelAt === 'below' ? 'block truncate' : 'ml-2 first:ml-0';
   const Tag = onSelect === undefined ? 'div' : 'button';

@@ -1,4 +1,5 @@
 import { Marked, STATE_INK } from '#components/marks/glyphs.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { Hears } from '#components/node/hears.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
@@ -53,7 +54,7 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
             </th>
             {ids.map((id) => (
               <th key={id} scope="col" className="num">
-                {id}
+                <Name kind="node" id={id} />
               </th>
             ))}
           </tr>
@@ -62,7 +63,7 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
           {ids.map((from) => (
             <tr key={from}>
               <th scope="row" className="font-strong text-ink">
-                {from}
+                <Name kind="node" id={from} />
               </th>
               {ids.map((to) => {
                 const peer = said.get(`${from} ${to}`);

@@ -1,4 +1,5 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
@@ -40,7 +41,7 @@ export const MemberTable = ({
             </td>
             <td>
               <Link href={nodeHref(member.node)} className="font-strong">
-                {row?.name ?? member.node}
+                <Name kind="node" id={row?.name ?? member.node} />
               </Link>
               <Flags flags={row?.flags ?? []} />
             </td>

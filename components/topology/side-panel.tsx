@@ -3,10 +3,11 @@ import { X } from 'lucide-react';
 import { Button } from '#components/marks/button.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { Glyph, Marked, STATE_INK } from '#components/marks/glyphs.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -41,6 +42,7 @@ export const SidePanel = ({
 }) => {
   const t = useTranslations();
   const { now, since } = useTimes();
+  const nameOf = useNameOf();
   const member = cluster.members.find((each) => each.node === node.id);
   const others = cluster.members.filter((each) => each.node !== node.id);
   const find = (from: string, to: string): Peer | undefined =>
@@ -53,7 +55,7 @@ export const SidePanel = ({
     >
       <div className="flex items-center gap-2">
         <Glyph name={shownState(node)} size={16} />
-        <h2 className="text-18 font-head">{node.name}</h2>
+        <h2 className="text-18 font-head">{node.title ?? node.name}</h2>
         {member !== undefined && cluster.quorum !== null && (
           <span className="tag">{t(`ui.membership.${member.membership}`)}</span>
         )}
@@ -61,7 +63,11 @@ export const SidePanel = ({
           <X size={14} aria-hidden="true" />
         </Button>
       </div>
-      <p className="note">{[cluster.name, node.labels.zone, node.labels.host].filter(Boolean).join(', ')}</p>
+      <p className="note">
+        {[cluster.title ?? cluster.name, node.labels.zone, nameOf('host', node.labels.host ?? '')]
+          .filter(Boolean)
+          .join(', ')}
+      </p>
       <p className="my-3 flex items-center gap-3">
         <span className={`text-40 font-head ${node.state === 'up' ? '' : STATE_INK[shownState(node)]}`}>
           {phiText(node.phi)}
@@ -91,7 +97,9 @@ export const SidePanel = ({
                 {others.map((peer) => (
                   <tr key={peer.node}>
                     <td>
-                      <b>{peer.node}</b>
+                      <b>
+                        <Name kind="node" id={peer.node} />
+                      </b>
                     </td>
                     <td>
                       <Heard peer={find(node.id, peer.node)} />

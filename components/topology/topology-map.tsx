@@ -1,7 +1,7 @@
 import { useWidth } from '#components/charts/use-width.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
-import { shortNames } from '#lib/view/format/short-names.ts';
+import { nameLength, shortNames } from '#lib/model/strings/short-names.ts';
 import { groupsOf, notableOf, placeKindsOf } from '#lib/view/topology/groups.ts';
 import type { PlaceKind } from '#lib/view/topology/groups.ts';
 import { layoutMap, MIN_WIDTH } from '#lib/view/topology/layout.ts';
@@ -33,11 +33,7 @@ interface MapProps {
 
 /** A generous width of a name's characters, in pixels. */
 const charWidthOf = (names: readonly string[]): number =>
-  names.some((name) => /[\u2e80-\ud7ff]/.test(name))
-    ? 13
-    : names.some((name) => /[A-Z]{3}/.test(name))
-      ? 9.5
-      : 8.4;
+  names.some((name) => /[A-Z]{3}/.test(name)) ? 9.5 : 8.4;
 
 const moveFocus = (event: React.KeyboardEvent, from: string, { nodes }: Layout): void => {
   if (!event.key.startsWith('Arrow')) return;
@@ -50,6 +46,7 @@ const moveFocus = (event: React.KeyboardEvent, from: string, { nodes }: Layout):
 const Drawing = (props: MapProps & { width: number }) => {
   const { cluster, nodes, width, compact = false, maxMembers = Infinity, edges, selected, onSelect } = props;
   const t = useTranslations();
+  const shownAs = useNameOf();
   const captionOf = useCaption(cluster);
   const sides = sidesOf(cluster);
   const kinds = placeKindsOf(cluster.members, nodes);
@@ -60,14 +57,14 @@ const Drawing = (props: MapProps & { width: number }) => {
   const hasNotes = !compact && captions.some((caption) => caption?.note !== undefined);
   const links = linksOf(cluster, sides, (node) => edges === 'all' || selected?.has(node) === true);
 
-  const nameOf = (node: string): string => nodes.get(node)?.name ?? node;
+  const nameOf = (node: string): string => shownAs('node', nodes.get(node)?.name ?? node);
   const extraOf = (node: string): string => {
     const row = nodes.get(node);
     if (compact || row === undefined) return '';
     const places = kinds.flatMap((kind) => {
       const name = row.labels[kind];
       if (kind === groupBy || name === undefined) return [];
-      return kind === 'host' ? name : t(`place.${kind}`, { name });
+      return kind === 'host' ? shownAs(kind, name) : t(`place.${kind}`, { name });
     });
     return [
       ...row.flags.filter((flag) => flag !== 'maintenance').map((flag) => t(`ui.flag.${flag}`)),
@@ -82,7 +79,7 @@ const Drawing = (props: MapProps & { width: number }) => {
     {
       width,
       gap,
-      nameWidth: charWidth * Math.max(...names.map(({ length }) => length)),
+      nameWidth: charWidth * Math.max(...names.map(nameLength)),
       detailLines: shown.some(({ node }) => extraOf(node) !== '') ? 3 : 2,
       captionLines: Number(captions[0] !== null) + Number(hasNotes),
       isLinked: cluster.protocol !== 'none' || links.length > 0,
@@ -101,7 +98,7 @@ const Drawing = (props: MapProps & { width: number }) => {
         role="group"
         aria-label={
           selected === undefined
-            ? `${cluster.name}: ${t('ui.map')}`
+            ? `${cluster.title ?? cluster.name}: ${t('ui.map')}`
             : t('ui.map-label', { name: cluster.name })
         }
         data-testid="map"
@@ -149,7 +146,9 @@ export const TopologyMap = (props: MapProps) => {
   return (
     <div ref={holder} className="w-full overflow-x-clip">
       {width > 0 && props.cluster.members.length > 0 && (
-        <Drawing {...props} width={Math.max(MIN_WIDTH, width)} />
+        <WithinCluster id={props.cluster.id} members={props.cluster.members.map(({ node }) => node)}>
+          <Drawing {...props} width={Math.max(MIN_WIDTH, width)} />
+        </WithinCluster>
       )}
     </div>
   );

@@ -22,7 +22,7 @@ import { useHref } from '#components/shell/link.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useCluster } from '#components/shell/use-cluster.ts';
 import { useOptions } from '#components/shell/use-options.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { isFleet } from '#lib/view/topology/fleet.ts';
 import { placeKindsOf } from '#lib/view/topology/groups.ts';
@@ -43,7 +43,8 @@ const AbnormalLinks = ({ cluster }: { cluster: ClusterDto }) => {
   const { nodes } = useSnapshot();
   const names = useShortNames(
     cluster.members.map(({ node }) => node),
-    16,
+    32,
+    'node',
   );
   const running = cluster.members.filter(({ node }) => nodes.get(node)?.state !== 'down').length;
   if (cluster.protocol === 'none' || running < 2) return null;
@@ -77,10 +78,16 @@ const AbnormalLinks = ({ cluster }: { cluster: ClusterDto }) => {
                 </td>
                 <td className="wrap">
                   <b>
-                    <ShortName name={cut.from} among={names} />
+                    <ShortName kind="node" name={cut.from} among={names} />
                   </b>{' '}
                   →{' '}
-                  <b>{cut.to === 'monitor' ? t('ui.monitor') : <ShortName name={cut.to} among={names} />}</b>
+                  <b>
+                    {cut.to === 'monitor' ? (
+                      t('ui.monitor')
+                    ) : (
+                      <ShortName kind="node" name={cut.to} among={names} />
+                    )}
+                  </b>
                 </td>
                 <td>
                   {back?.up === true ? (
@@ -168,55 +175,57 @@ export const Topology = () => {
   const { toggle } = whatIf;
   const pick = toggle && ((node: string): void => toggle('node', node));
   return (
-    <div className="gap-6 xl:flex">
-      <div className="min-w-0 flex-1">
-        <ClusterHead cluster={cluster} />
-        <ViewBar {...{ cluster, views, view, edges, places, groupBy }}>
-          <WhatIfButton whatIf={whatIf} node={chosen?.id} />
-        </ViewBar>
-        <div className="mt-5 mb-6 gap-6 xl:flex">
-          <div className="min-w-0 flex-1">
-            {isLoading && <div className="skeleton h-72" aria-label={t('ui.loading')} />}
-            {view === 'map' && isLarge && !isLoading && (
-              <LargeMap
-                name={cluster.name}
-                members={members}
-                colouring={colouringIn(params)}
-                onColour={(colour) => setOptions({ colour })}
-                selected={selected}
-                picked={whatIf.nodes}
-                onPick={pick}
-                onSelect={choose}
-                onOpen={(node) => router.push(toHref(nodeHref(node)))}
-              />
-            )}
-            {view === 'map' && !isLarge && (
-              <TopologyMap
-                {...{ cluster, edges, groupBy }}
-                nodes={snapshot.nodes}
-                selected={new Set(pick === undefined && selected !== null ? [selected] : whatIf.nodes)}
-                onSelect={pick ?? choose}
-                onPlace={toggle}
-              />
-            )}
-            {view === 'matrix' && <Matrix cluster={cluster} />}
-            {view === 'table' &&
-              !isLoading &&
-              (isLarge && cluster.protocol === 'none' ? (
-                <FleetTable fleet={fleet} members={members} />
-              ) : (
-                <MemberTable cluster={cluster} nodes={snapshot.nodes} />
-              ))}
+    <WithinCluster id={cluster.id} members={cluster.members.map(({ node }) => node)}>
+      <div className="gap-6 xl:flex">
+        <div className="min-w-0 flex-1">
+          <ClusterHead cluster={cluster} />
+          <ViewBar {...{ cluster, views, view, edges, places, groupBy }}>
+            <WhatIfButton whatIf={whatIf} node={chosen?.id} />
+          </ViewBar>
+          <div className="mt-5 mb-6 gap-6 xl:flex">
+            <div className="min-w-0 flex-1">
+              {isLoading && <div className="skeleton h-72" aria-label={t('ui.loading')} />}
+              {view === 'map' && isLarge && !isLoading && (
+                <LargeMap
+                  name={cluster.name}
+                  members={members}
+                  colouring={colouringIn(params)}
+                  onColour={(colour) => setOptions({ colour })}
+                  selected={selected}
+                  picked={whatIf.nodes}
+                  onPick={pick}
+                  onSelect={choose}
+                  onOpen={(node) => router.push(toHref(nodeHref(node)))}
+                />
+              )}
+              {view === 'map' && !isLarge && (
+                <TopologyMap
+                  {...{ cluster, edges, groupBy }}
+                  nodes={snapshot.nodes}
+                  selected={new Set(pick === undefined && selected !== null ? [selected] : whatIf.nodes)}
+                  onSelect={pick ?? choose}
+                  onPlace={toggle}
+                />
+              )}
+              {view === 'matrix' && <Matrix cluster={cluster} />}
+              {view === 'table' &&
+                !isLoading &&
+                (isLarge && cluster.protocol === 'none' ? (
+                  <FleetTable fleet={fleet} members={members} />
+                ) : (
+                  <MemberTable cluster={cluster} nodes={snapshot.nodes} />
+                ))}
+            </div>
+            <WhatIfPanel {...{ whatIf, cluster }} />
           </div>
-          <WhatIfPanel {...{ whatIf, cluster }} />
+          <AbnormalLinks cluster={cluster} />
+          <SectionHead title={t('ui.what-changed')} note={t('ui.newest-first')} />
+          <EventList cluster={id} limit={12} />
         </div>
-        <AbnormalLinks cluster={cluster} />
-        <SectionHead title={t('ui.what-changed')} note={t('ui.newest-first')} />
-        <EventList cluster={id} limit={12} />
+        {chosen !== undefined && pick === undefined && (
+          <SidePanel cluster={cluster} node={chosen} onClose={() => choose(null)} />
+        )}
       </div>
-      {chosen !== undefined && pick === undefined && (
-        <SidePanel cluster={cluster} node={chosen} onClose={() => choose(null)} />
-      )}
-    </div>
+    </WithinCluster>
   );
 };

@@ -4,6 +4,7 @@ import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { Titles } from '#lib/model/titles.ts';
 
 import { nodeClusters } from './node-clusters.ts';
 import type { Topology } from './node-clusters.ts';
@@ -33,6 +34,7 @@ export interface ListQuery extends Scope {
   /** See `alertFilter`. */
   readonly filter: string;
   readonly externalLabels?: Labels;
+  readonly titles?: Titles;
   /** How many of the most urgent ones are returned. */
   readonly limit: number;
   /** If no more than this many match, all are returned. */
@@ -132,9 +134,9 @@ const isInScope = (topology: Topology, { ids, incident, cluster }: Scope) => {
     (cluster === null || isOfCluster(status));
 };
 
-const matchesFilter = (topology: Topology, { filter, externalLabels }: ListQuery) => {
+const matchesFilter = (topology: Topology, { filter, externalLabels, titles }: ListQuery) => {
   if (filter === '') return () => true;
-  const matches = alertFilter(filter, externalLabels);
+  const matches = alertFilter(filter, externalLabels, titles);
   return (alert: Listed): boolean => {
     const { rule, labels, incident = null } = alert.status;
     const clusters = nodeClusters(topology, labels);

@@ -44,6 +44,8 @@ import { checkConfig } from '#lib/targets/config-check.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 import { followMembers } from '#lib/targets/follow-members.ts';
 import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
+import { pausedChecks } from '#lib/targets/paused-checks.ts';
+import { openTitles } from '#lib/titles/titles.ts';
 
 import { eraseSample } from './erase-sample.ts';
 import { importFormerFiles } from './former-files.ts';
@@ -168,7 +170,16 @@ export const startEngine = async (
   const stopping = new AbortController();
   const metrics = createThreadMetrics();
   const replicas = wireReplica(replica, monitor, (): ConfigManager => configManager);
+  const sendNaming = (): void =>
+    void reportUnconfigured({ data: services.data.setNaming(titles.naming()) }, stopping.signal);
+  const titles = openTitles({
+    objects,
+    inFile: () => configManager.current().titles,
+    paused: () => pausedChecks(added.list()),
+    onChange: sendNaming,
+  });
   const threads = createThreads({
+    titles,
     replicas,
     folder,
     dataFolder,
@@ -207,6 +218,8 @@ export const startEngine = async (
     compareOpenFiles(connectionsNeeded(current(), { heartbeats, scrapes }));
     connector.configure(current().unblockedAddresses);
     if (isEdited) connector.logins.retry();
+    titles.update();
+    sendNaming();
     void reportUnconfigured(
       {
         watch: services.watch.configure(threads.watched(), heartbeats, isEdited),
@@ -269,6 +282,7 @@ export const startEngine = async (
   const current = (): Config => withReplicaGroup(added.beside(given()), replica?.databaseId());
   const targets = createTargetCommands({
     added,
+    titles,
     connector,
     given,
     configure: () => configure(true),
@@ -325,6 +339,8 @@ export const startEngine = async (
     checkConfig: (text) => checkConfig(text, configManager, services.scraping),
     demo: sample,
     targets,
+    titles,
+    naming: titles.naming,
     embeds,
     allowedOrigins: () => configManager.current().embed.allowedOrigins,
     statusPages,

@@ -56,6 +56,7 @@ import { runSiteSeries } from '#lib/sites/service/site-series.ts';
 import type { SiteFlags } from '#lib/sites/service/site-series.ts';
 import { serveSeries } from '#lib/traces/service/span-series.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
+import type { Naming } from '#lib/model/titles.ts';
 
 import { reopenJsonLogs } from '#lib/runtime/json-log.ts';
 import { createDataMetrics } from '#lib/runtime/thread-metrics.ts';
@@ -69,6 +70,7 @@ export interface DataOptions {
   readonly monitor: string;
   readonly boot: string;
   readonly config: Config;
+  readonly naming: Naming;
   readonly found: readonly (readonly [string, readonly DiscoveredGroup[]])[];
   /** The URL of this monitor, for links in notifications. */
   readonly ownUrl: string;
@@ -209,7 +211,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
   const scheduler = createScheduler(clock, doesPageNeedCpu);
   const runner = createQueryRunner(clock, scheduler);
   const metrics = createDataMetrics();
-  let config = options.config;
+  let { config, naming } = options;
   const connector = createConnector(config.unblockedAddresses);
   let found = new Map(options.found);
   const history = createPeerLink<HistoryReads>('history');
@@ -247,6 +249,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     runner,
     history: () => history.remote(),
     projection: events.projection,
+    naming: () => naming,
     appender: samples.appender(),
     duty: storage.duty,
     // Pings may go to a leader that an interim replica doesn't reach.
@@ -328,6 +331,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         if (ready) sync();
         void alerting.configure(next);
       },
+      setNaming: (next) => void (naming = next),
       rejectedRuleFiles: alerting.rejectedRuleFiles,
       reach: () => reachOf(scraping.loop.status()),
       ...replicaControl(alerting, storage, stopping.signal),

@@ -20,6 +20,7 @@ import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusPageServices } from '#lib/status-pages/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
 import type { TargetServices } from '#lib/targets/api/services.ts';
+import type { TitleServices } from '#lib/titles/api/services.ts';
 import type { TraceServices } from '#lib/traces/api/services.ts';
 
 import type { RemoteServices } from './services.ts';
@@ -34,6 +35,7 @@ export interface Engine
     StatusServices,
     DataFolderServices,
     TargetServices,
+    TitleServices,
     ReplicaServices,
     ObserverServices,
     DashboardServices,

@@ -13,6 +13,7 @@ import type { ImportService } from '#lib/metrics/service/importing.ts';
 import type { PastService } from '#lib/metrics/service/past-numbers.ts';
 import type { RemoteWriteService } from '#lib/metrics/service/remote-write.ts';
 import type { ScrapingService } from '#lib/metrics/service/scraping.ts';
+import type { Naming } from '#lib/model/titles.ts';
 import type { ObserversService } from '#lib/observers/service/observers.ts';
 import type { QueryReads } from '#lib/query/service/queries.ts';
 import type { Reach } from '#lib/replicas/reach.ts';
@@ -38,6 +39,7 @@ export interface DataControl {
     found: readonly (readonly [string, readonly DiscoveredGroup[]])[],
     isEdited?: boolean,
   ): void;
+  setNaming(naming: Naming): void;
   /** Reads the rule files again. @returns why some are rejected */
   rejectedRuleFiles(signal: AbortSignal): Promise<string[]>;
   metrics(): Promise<string>;

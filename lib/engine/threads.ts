@@ -22,6 +22,7 @@ import { openPushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
 import type { ReplicaThreads } from '#lib/replicas/service/replica.ts';
 import type { Term } from '#lib/replicas/service/term.ts';
 import type { Objects } from '#lib/storage/objects.ts';
+import type { TitleStore } from '#lib/titles/titles.ts';
 import { openAliases } from '#lib/traces/service/aliases.ts';
 
 import type { DataOptions, MainForData } from './data.ts';
@@ -33,7 +34,7 @@ import { telemetryOnDemand } from './telemetry-on-demand.ts';
 import type { TelemetryOnDemand } from './telemetry-on-demand.ts';
 import { threadFault } from './thread-faults.ts';
 import { configuresTelemetry, storesTelemetry } from './unused-telemetry.ts';
-import type { WatchOptions } from './watch.ts';
+import type { MainForWatch, WatchOptions } from './watch.ts';
 import { prepareWorkers, takeWorker } from './workers.ts';
 
 export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLatency'> {
@@ -50,6 +51,7 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly config: () => Config;
   readonly discovered: () => Discovered;
   readonly start: TelemetryOptions['start'];
+  readonly titles: Pick<TitleStore, 'naming' | 'noteNodes'>;
   readonly sites: MainForData['sites'];
   readonly replicas: Pick<MainForData, 'compare'> & Pick<MainForTelemetry, 'readReplicas'>;
   readonly senderCheck: Pick<MainForTelemetry, 'refusalOf'>;
@@ -128,6 +130,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     troubles: () => options.dataFolder.troubles.list(),
     flushKeys: () => objects.flush(),
   };
+  const forWatch: MainForWatch = { noteJobNodes: (nodes) => options.titles.noteNodes(nodes) };
   const keys = { links: openLinkKey(objects), push: openPushKeyPair(objects) };
   const aliases = openAliases(objects);
   const forTelemetry: MainForTelemetry = {
@@ -141,6 +144,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     boot: life(),
     config: config(),
     found: discovered().scrapes,
+    naming: options.titles.naming(),
     ownUrl,
     term: options.term(),
     keys: { links: keys.links(), push: keys.push() },
@@ -247,7 +251,10 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     startWatch: async () => {
       threads.set(
         'watch',
-        await start({ name: 'watch', options: watchOptions, hungMs: HUNG_MS }, ['data', 'telemetry']),
+        await start({ name: 'watch', options: watchOptions, main: forWatch, hungMs: HUNG_MS }, [
+          'data',
+          'telemetry',
+        ]),
       );
     },
     startTelemetry: async () => {

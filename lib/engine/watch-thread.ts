@@ -1,7 +1,14 @@
 import { systemClock } from '#lib/runtime/clock.ts';
+import { RARE_TASK, reportFailureOf } from '#lib/runtime/task-failures.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
 import { createWatch } from './watch.ts';
-import type { WatchOptions } from './watch.ts';
+import type { MainForWatch, WatchOptions } from './watch.ts';
 
-runThread<WatchOptions>((options) => createWatch(options, systemClock, Math.random));
+runThread<WatchOptions, MainForWatch>((options, signal, main) => {
+  const noteJobNodes: MainForWatch['noteJobNodes'] = (nodes) =>
+    void main()
+      .noteJobNodes(nodes)
+      .catch(reportFailureOf('naming checks', RARE_TASK, signal));
+  return createWatch({ ...options, noteJobNodes }, systemClock, Math.random);
+});

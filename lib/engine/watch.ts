@@ -1,6 +1,8 @@
 import type { MessagePort } from 'node:worker_threads';
 
 import type { NodesConfig } from '#lib/detection/config/config.ts';
+import { createJobNodeReports } from '#lib/detection/job-nodes.ts';
+import type { JobNode } from '#lib/detection/job-nodes.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
 import type { Observations } from '#lib/detection/nodes/observation.ts';
@@ -56,6 +58,12 @@ export interface WatchOptions {
   readonly observations?: Observations | null;
 }
 
+/** What the main thread serves to `watch`. */
+export interface MainForWatch {
+  /** Is called with the first plan, and with each that changes them. */
+  noteJobNodes(nodes: readonly JobNode[]): void;
+}
+
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const STOP_MS = 1000;
@@ -105,7 +113,7 @@ const readsOf = (
  * never waits for other threads: events and series are queued until `data` accepts them.
  */
 export const createWatch = (
-  options: WatchOptions,
+  options: WatchOptions & Partial<MainForWatch>,
   clock: Clock,
   random: () => number,
   proberOf: typeof createPlannedProber = createPlannedProber,
@@ -114,6 +122,7 @@ export const createWatch = (
   const { isObserver = false, isInterim = false, isStandby = false, observations = null } = options;
   let config = options.config;
   let discovered = new Map(options.found);
+  const followJobNodes = createJobNodeReports(options.noteJobNodes);
 
   const monitor = createMonitor({
     network: { resolved: resolvedNames, ownHosts: ownHosts() },
@@ -158,6 +167,7 @@ export const createWatch = (
     if (!isObserver) outbox.add(effects.events, effects.series);
     if (effects.probes !== null) {
       probes.sync(effects.probes);
+      followJobNodes(monitor.state);
       if (config.heartbeats.some(({ push }) => push !== null)) saving.soon();
     }
     for (const { key, afterMs, fresh } of effects.requests)

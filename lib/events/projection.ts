@@ -279,6 +279,8 @@ export const IncidentStatusSchema = z.object({
       since: z.number(),
       news: z.array(StoredTextSchema),
       place: z.string().optional(),
+      /** That place is a host that ran, while all its services were down. */
+      isRunning: z.literal(true).optional(),
     })
     .optional(),
   /**

@@ -3,17 +3,24 @@ import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { NO_TITLES } from '#lib/model/titles.ts';
+import type { Titles } from '#lib/model/titles.ts';
 
 import type { TextDto } from './schema.ts';
+import { servicesOrNull } from './services.ts';
 
 export const iso = (at: Ms): string => new Date(at).toISOString();
 export const isoOrNull = (at: Ms | null): string | null => (at === null ? null : iso(at));
 /** Text from another system, with invisible characters escaped. */
 export const visibleOrNull = (text: string | null): string | null => (text === null ? null : visible(text));
 
+/** Those of the running engine. */
+export const currentTitles = (): Titles => servicesOrNull()?.naming().titles ?? NO_TITLES;
+
+/** Its `params` keep their ids, and its `text` has the current titles. */
 export const textDto = (text: Text, lang: Lang): TextDto => ({
   ...text,
-  text: renderText(text, lang),
+  text: renderText(text, lang, currentTitles()),
 });
 export const textOrNull = (text: Text | null, lang: Lang): TextDto | null =>
   text === null ? null : textDto(text, lang);

@@ -1,12 +1,17 @@
 import { z } from 'zod';
 
 import { unseenIn } from '#lib/messages/visible.ts';
+import { MAX_TITLE_LENGTH } from '#lib/model/titles.ts';
 
 /** Single-line text from a user, without invisible characters. */
 export const LineSchema = z.string().refine((text) => unseenIn(text) === null, {
   error: ({ input }) => `it must not contain the control character ${unseenIn(String(input))}`,
 });
 export const NameSchema = LineSchema.min(1).max(200);
+/** What people see instead of the id of a cluster, check or host. */
+export const TitleSchema = LineSchema.trim()
+  .min(1, 'a title can’t be empty; leave it out')
+  .max(MAX_TITLE_LENGTH, `a title has at most ${MAX_TITLE_LENGTH} characters`);
 
 export const instant = z.string().meta({ format: 'date-time' });
 export const TextSchema = z.object({

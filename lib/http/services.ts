@@ -1,5 +1,6 @@
 import type { ConfigStatus } from '#lib/config/config-status.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import type { Naming } from '#lib/model/titles.ts';
 import { perProcess } from '#lib/runtime/per-process.ts';
 
 import { Problem } from './problem.ts';
@@ -13,6 +14,8 @@ export interface ServerServices {
   /** The settings of the configuration file as YAML, without secrets. */
   readonly configText: () => string;
   readonly reload: () => Promise<void>;
+  /** It stays the same object until a title or a check changes. */
+  readonly naming: () => Naming;
   readonly monitorName: string;
   /** Whether other processes may serve the same state. */
   readonly isReplica?: boolean;

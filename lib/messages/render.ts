@@ -3,6 +3,8 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 
 import type { Text } from '#lib/model/text.ts';
+import { namesBy, NO_TITLES } from '#lib/model/titles.ts';
+import type { Titles } from '#lib/model/titles.ts';
 
 import { inEnglish } from './english.ts';
 import type { Lang } from './lang.ts';
@@ -21,10 +23,18 @@ const rendered = new LRUCache<string, string>({
   sizeCalculation: (text, key) => text.length + key.length,
 });
 
+/** Those that the cached sentences have. */
+let renderedWith = NO_TITLES;
+
 /** Renders a message on the server, which has all languages. The browser loads only the reader's. */
-export const renderText = (text: Text, lang: Lang): string => {
-  const key = JSON.stringify([lang, text.code, text.params]);
+export const renderText = (text: Text, lang: Lang, titles: Titles = NO_TITLES): string => {
+  const isTitled = titles !== NO_TITLES;
+  if (isTitled && titles !== renderedWith) {
+    rendered.clear();
+    renderedWith = titles;
+  }
+  const key = JSON.stringify([lang, isTitled, text.code, text.params]);
   let result = rendered.get(key);
-  if (result === undefined) rendered.set(key, (result = TRANSLATORS[lang](text)));
+  if (result === undefined) rendered.set(key, (result = TRANSLATORS[lang](text, namesBy(titles))));
   return result;
 };

@@ -2,17 +2,22 @@ import { setupI18n } from '@lingui/core';
 import { compileMessage } from '@lingui/message-utils/compileMessage';
 
 import type { Text, TextParam } from '#lib/model/text.ts';
+import type { NamedKind, NameOf } from '#lib/model/titles.ts';
 
 import { writeSpan } from './duration.ts';
 import { writeInstant } from './instant.ts';
 import type { Lang } from './lang.ts';
+import { NAMED_PARAMS, partsOfList } from './named.ts';
 import { isolated } from './visible.ts';
 
 /** The messages of one language, by code, in the ICU message format. */
 export type Catalog = Readonly<Record<string, string>>;
 
-/** Renders a message. A code without a message, as from a newer version, is returned as it is. */
-export type Translate = (text: Text) => string;
+/**
+ * Renders a message. A code without a message, as from a newer version, is returned as it is.
+ * @param nameOf absent: ids are shown
+ */
+export type Translate = (text: Text, nameOf?: NameOf) => string;
 
 /** Compiled messages. Lingui would compile them again for each call. */
 const compiled = new Map<string, ReturnType<typeof compileMessage>>();
@@ -59,6 +64,12 @@ export const createTranslator = (lang: Lang, catalog: Catalog, today?: Date): Tr
       if (!Object.hasOwn(catalog, code)) return String(value);
       return i18n._(code, { [param]: param === 'count' ? Number(text) : text });
     };
+  /** That of the message being rendered, since formatters get only their value. */
+  let nameOf: NameOf | undefined;
+  const named = (kind: NamedKind, list: unknown): string =>
+    partsOfList(String(list))
+      .map((part, i) => (i % 2 === 1 ? part : isolated(nameOf?.(kind, part) ?? part)))
+      .join('');
   const termText = ofKind('term', 'text');
   const i18n = setupI18n({
     locale: lang,
@@ -71,13 +82,23 @@ export const createTranslator = (lang: Lang, catalog: Catalog, today?: Date): Tr
       term: (value: unknown) => (value === '?' ? NO_TERM : termText(value)),
       place: ofKind('place', 'name'),
       places: ofKind('places', 'count'),
+      cluster: (value: unknown) => named('cluster', value),
+      node: (value: unknown) => named('node', value),
+      host: (value: unknown) => named('host', value),
+      subject: (value: unknown) => named('subject', value),
       level: (value: unknown) => i18n._(`ui.level.${String(value)}`),
     },
   });
   i18n.setMessagesCompiler(compile);
-  return ({ code, params }) => {
+  return ({ code, params }, given) => {
     if (!Object.hasOwn(catalog, code)) return code;
-    const values = Object.fromEntries(Object.entries(params).map(([name, value]) => [name, shown(value)]));
+    nameOf = given;
+    const values = Object.fromEntries(
+      Object.entries(params).map(([name, value]) => {
+        const kind = typeof value === 'string' ? NAMED_PARAMS.get(name) : undefined;
+        return [name, kind === undefined ? shown(value) : named(kind, value)];
+      }),
+    );
     const text = i18n
       ._(code, values)
       .replace(CHINESE_UNIT, '$1')

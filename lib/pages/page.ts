@@ -9,7 +9,10 @@ import { engineOrNull } from '#lib/engine/handle.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { isolated } from '#lib/messages/visible.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { namesBy, NO_NAMING } from '#lib/model/titles.ts';
+import type { Naming, Titles } from '#lib/model/titles.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { TraceDto } from '#lib/traces/api/schema.ts';
 
@@ -54,6 +57,14 @@ const mayRead = async (): Promise<boolean> => {
   return engineOrNull() !== null && server().mayReadPages(request);
 };
 
+/** The titles and checks; none for a reader who must log in. */
+export const readNaming = async (): Promise<Naming> =>
+  ((await mayRead()) ? engineOrNull()?.naming() : null) ?? NO_NAMING;
+
+/** What the browser's tab calls the page of a cluster, check, node or host. */
+export const readPageTitle = async (kind: keyof Titles, id: string): Promise<string> =>
+  isolated(namesBy((await readNaming()).titles)(kind, id));
+
 /** More would add megabytes to every page, and the live stream's first frame has them anyway. */
 const MAX_FIRST_CLUSTERS = 100;
 
@@ -69,14 +80,14 @@ export const readFirstClusters = async (lang: Lang, limit = Infinity): Promise<C
 
 /** Data to show before the live stream's first frame; null while the engine starts, or if the reader must log in. */
 export const readFirst = cache(
-  async (lang: Lang): Promise<{ status: StatusDto; clusters: ClustersDto | null } | null> => {
+  async (lang: Lang): Promise<{ status: StatusDto; naming: Naming; clusters: ClustersDto | null } | null> => {
     if (!(await mayRead())) return null;
     try {
       const [status, clusters] = await Promise.all([
         server().readStatus({ lang }),
         readFirstClusters(lang, MAX_FIRST_CLUSTERS),
       ]);
-      return { status, clusters };
+      return { status, naming: await readNaming(), clusters };
     } catch {
       return null;
     }

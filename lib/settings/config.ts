@@ -7,10 +7,11 @@ import type { LogStorageConfig } from '#lib/logs/config/storage.ts';
 import type { SampleStorageConfig } from '#lib/metrics/config/storage.ts';
 import type { HubConfig } from '#lib/sites/config/keys.ts';
 import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
+import type { TitleBlocks } from '#lib/titles/config/keys.ts';
 import type { TraceStorageConfig } from '#lib/traces/config/storage.ts';
 
 /** The parsed configuration, with defaults and durations in milliseconds. Plain data, so it can cross threads. */
-export interface Config extends AlertsConfig, NodesConfig, IngestBlocks, EmbedBlocks {
+export interface Config extends AlertsConfig, NodesConfig, TitleBlocks, IngestBlocks, EmbedBlocks {
   readonly self: AlertsConfig['self'] & NodesConfig['self'];
   readonly storage: SampleStorageConfig & {
     readonly path: string | null;

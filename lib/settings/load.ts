@@ -24,6 +24,7 @@ import { dependencyProblem } from '#lib/model/clusters/dependencies.ts';
 import { blockedText, unblockedSubnets } from '#lib/runtime/network/blocked-addresses.ts';
 import { hubConfig } from '#lib/sites/config/keys.ts';
 import { readPostgres } from '#lib/storage/postgres/config.ts';
+import { readTitleBlocks } from '#lib/titles/config/keys.ts';
 import { traceStorage } from '#lib/traces/config/storage.ts';
 
 import { hostsOf } from './addresses.ts';
@@ -65,6 +66,7 @@ const assemble = (
     ...readMetricBlocks(root, root.read_from?.metrics ?? [], reading),
     ...readAlertBlocks(root, alertmanagerFile, reading),
     ...readNodeBlocks(root, reading),
+    ...readTitleBlocks(root, reading),
     ...readIngestBlocks(root, reading),
     ...readEmbedBlocks(root),
     file,

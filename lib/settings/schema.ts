@@ -15,12 +15,14 @@ import { replicaUrl } from '#lib/replicas/config/replica-url.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 import { hubKeys } from '#lib/sites/config/keys.ts';
 import { postgresKeys } from '#lib/storage/postgres/config.ts';
+import { hostKeys } from '#lib/titles/config/keys.ts';
 import { traceStorageKeys } from '#lib/traces/config/storage.ts';
 
 export const rootKeys = z.strictObject({
   ...metricKeys.shape,
   ...alertKeys.shape,
   ...nodeKeys.shape,
+  ...hostKeys.shape,
   ...ingestKeys.shape,
   ...embedKeys.shape,
   storage: z

@@ -17,7 +17,7 @@ export const statusFeed = (
   status: PublicStatus,
   lang: Lang,
   path: string,
-  page: Pick<StatusPage, 'id' | 'changedAt'>,
+  page: Pick<StatusPage, 'id' | 'changedAt' | 'components'>,
 ): string => {
   const t = (code: string, name = ''): string => renderText({ code, params: { name } }, lang);
   const written = status.notices.flatMap(({ id, title, window, components, updates }) =>
@@ -31,8 +31,10 @@ export const statusFeed = (
       href: `${path}#${id}`,
     })),
   );
+  // A new title must not make readers show old outages as new.
+  const storedNames = new Map(status.components.map(({ name }, i) => [name, page.components[i]?.name]));
   const detected = status.outages.map(({ component, from, to, isPartial }) => ({
-    id: `urn:uuid:${page.id}#${hash('sha1', JSON.stringify([component, to ?? from]))}`,
+    id: `urn:uuid:${page.id}#${hash('sha1', JSON.stringify([storedNames.get(component), to ?? from]))}`,
     at: to ?? from,
     title: t(`status.feed.${to === null ? 'down' : 'was-down'}${isPartial ? '-partly' : ''}`, component),
     text: `${utcText(from)} – ${to === null ? t('embed.uptime.ongoing') : utcText(to)}`,

@@ -8,7 +8,7 @@ import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster
 import type { NodeLookup } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { summaryDto } from '#lib/events/api/dto.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
-import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
+import { currentTitles, iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
@@ -18,6 +18,7 @@ import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { titleIn } from '#lib/model/titles.ts';
 import { logUnitOf } from '#lib/systems/registry.ts';
 import { triedText } from '#lib/systems/tried.ts';
 
@@ -31,7 +32,7 @@ import type {
   ReplicationGroupDto,
 } from './schema.ts';
 
-/** Converts engine state to the API's types, in the user's language. All functions are pure. */
+/** Converts engine state to the API's types, in the user's language and with the current titles. */
 
 /** One segment of a cluster's six-hour status strip. */
 export interface StripSegment {
@@ -40,9 +41,15 @@ export interface StripSegment {
   readonly level: Level;
 }
 
+const titleDto = (kind: 'cluster' | 'node', id: string): { title?: string } => {
+  const title = titleIn(currentTitles(), kind, id);
+  return title === undefined ? {} : { title };
+};
+
 export const nodeRowDto = (node: LiveNode, at: Ms): NodeRowDto => ({
   id: node.status.id,
   name: visible(node.status.name),
+  ...titleDto('node', node.status.id),
   labels: visibleLabels(node.status.labels),
   ...((node.status.place ?? node.status.address) !== undefined && { place: placeOf(node.status) }),
   clusters: node.clusters.map((membership) => ({ ...membership })),
@@ -120,6 +127,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
   return {
     id: status.id,
     name: status.name,
+    ...titleDto('cluster', status.id),
     system: status.system,
     protocol: status.protocol,
     at: iso(at),

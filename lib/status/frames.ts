@@ -6,6 +6,8 @@ import { iso } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { titleIn } from '#lib/model/titles.ts';
+import type { Naming, Titles } from '#lib/model/titles.ts';
 
 import { clusterDto, clusterRowDto, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
@@ -56,7 +58,7 @@ interface SentNode {
   readonly node: LiveNode;
   /** State, flags and band. */
   readonly key: string;
-  /** Name, labels and memberships. If they change, the full row is sent. */
+  /** Name, labels and memberships. If they change, the full row is sent. Empty: it is due anyway. */
   readonly shape: string;
   readonly phi: string;
   /** When it was last sent. */
@@ -120,6 +122,7 @@ export const createFrames = (
   let strips: ClustersState['strips'] = new Map();
   let stripsAt = -Infinity;
   let sent: ClustersState | null = null;
+  let sentNaming: Naming | null = null;
 
   const inScope = (id: string): boolean =>
     scope.nodes !== null
@@ -143,7 +146,7 @@ export const createFrames = (
     const whole: NonNullable<StreamDelta['nodes']> = [];
     for (const [id, node] of nodes) {
       const before = sentNodes.get(id);
-      if (before?.node === node || !inScope(id)) continue;
+      if ((before?.node === node && before.shape !== '') || !inScope(id)) continue;
       const next = sentNode(node, at);
       if (before?.shape !== next.shape) whole.push(nodeRowDto(node, at));
       else if (
@@ -192,6 +195,13 @@ export const createFrames = (
     };
   };
 
+  /** Has the next delta compare all rows of clusters, and send those of the nodes whose title has changed. */
+  const forgetTitled = (now: Titles, before: Titles): void => {
+    sent = null;
+    for (const [id, node] of sentNodes)
+      if (titleIn(now, 'node', id) !== titleIn(before, 'node', id)) sentNodes.set(id, { ...node, shape: '' });
+  };
+
   return async (withSnapshot) => {
     const now = snapshot(engine, null);
     const state = await now.state();
@@ -208,7 +218,11 @@ export const createFrames = (
     const detail = await detailOf(now, state);
 
     const shown = { ...state, places, strips };
+    const naming = engine.naming();
+    const isRenamed = naming !== sentNaming;
+    if (isRenamed) forgetTitled(naming.titles, (sentNaming ?? naming).titles);
     const delta = { ...changedNodes(state, withSnapshot), ...changedClusters(shown) };
+    if (isRenamed) delta.naming = sentNaming = naming;
     const [detailText, statusText] = [detail === null ? sentDetail : lasting(detail), lasting(status)];
     if (detail !== null && detailText !== sentDetail) delta.node = detail;
     if (statusText !== sentStatus) delta.status = status;
@@ -221,6 +235,7 @@ export const createFrames = (
         ? {
             at: iso(at),
             status,
+            naming,
             clusters: (scope.overview ? sortClusters(state) : []).map((cluster) =>
               clusterRowDto(cluster, shown, lang),
             ),

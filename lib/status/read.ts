@@ -3,7 +3,7 @@ import 'server-only';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
-import { iso } from '#lib/http/dto.ts';
+import { currentTitles, iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
@@ -14,6 +14,7 @@ import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { namesBy } from '#lib/model/titles.ts';
 
 import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto, replicationGroupDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
@@ -135,12 +136,16 @@ export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
   const compare = SORTS[query.sort ?? 'worst'];
   const start = query.cursor ?? 0;
   const word = query.q?.toLowerCase();
+  const nameOf = namesBy(currentTitles());
   const matching = [...shown.nodes.values()].filter(
     ({ status, clusters }) =>
       (query.cluster == null || clusters.some((membership) => membership.id === query.cluster)) &&
       (query.state == null || status.state === query.state) &&
       (query.zone == null || status.labels.zone === query.zone) &&
-      (word == null || status.name.toLowerCase().includes(word) || status.id.toLowerCase().includes(word)),
+      (word == null ||
+        [status.name, status.id, nameOf('node', status.id)].some((each) =>
+          each.toLowerCase().includes(word),
+        )),
   );
   matching.sort((a, b) => compare(a, b) || compareNaturally(a.status.name, b.status.name));
   const end = start + (query.limit ?? 200);

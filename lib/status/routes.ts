@@ -2,11 +2,11 @@ import 'server-only';
 
 import { scopeOfNodes } from '#lib/alerting/api/cluster-scopes.ts';
 import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
+import { textDto } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
-import { renderText } from '#lib/messages/render.ts';
 import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
 import { profileRoutes } from './profile-routes.ts';
@@ -120,7 +120,7 @@ export const stateRoutes = [
     clusterScope: ({ params }) => scopeOfNodes([params.node]),
     handle: async ({ params, lang }) => {
       const why = await live().detection.forget(params.node);
-      if (why !== null) throw new Problem('conflict', renderText(why, lang));
+      if (why !== null) throw new Problem('conflict', textDto(why, lang).text);
     },
   }),
   ...profileRoutes,

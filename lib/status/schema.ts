@@ -19,6 +19,7 @@ import {
 } from '#lib/model/clusters/node.ts';
 import { GROUP_STATES, GROUP_UNITS } from '#lib/model/clusters/replication-group.ts';
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
+import { NamingSchema } from '#lib/titles/api/schema.ts';
 
 /**
  * Schemas of the HTTP API. The browser, the handlers and `openapi.json` all use them. Timestamps are RFC 3339 with
@@ -102,6 +103,8 @@ export type StatusDto = z.infer<typeof StatusSchema>;
 export const ClusterRowSchema = z.object({
   id: z.string(),
   name: z.string(),
+  /** What people see instead of its name. Absent: it has none. */
+  title: z.string().optional(),
   system: z.string(),
   protocol: z.enum(PROTOCOLS),
   at: instant,
@@ -366,6 +369,8 @@ export type ClustersDto = z.infer<typeof ClustersSchema>;
 export const NodeRowSchema = z.object({
   id: z.string(),
   name: z.string(),
+  /** What people see instead of its name, if it is the node of a check. */
+  title: z.string().optional(),
   labels: z.record(z.string(), z.string()),
   /** Where it runs, if its id and labels don't say it all. */
   place: z.object({ host: z.string(), rack: z.string(), zone: z.string() }).partial().optional(),
@@ -497,6 +502,7 @@ export type HeartbeatTargetsDto = z.infer<typeof HeartbeatTargetsSchema>;
 export const StreamSnapshotSchema = z.object({
   at: instant,
   status: StatusSchema,
+  naming: NamingSchema,
   clusters: z.array(ClusterRowSchema),
   cluster: ClusterSchema.nullable(),
   node: NodeSchema.nullable(),
@@ -510,6 +516,7 @@ export type StreamSnapshot = z.infer<typeof StreamSnapshotSchema>;
 export const StreamDeltaSchema = z.object({
   at: instant,
   status: StatusSchema.optional(),
+  naming: NamingSchema.optional(),
   clusters: z.array(ClusterRowSchema).optional(),
   cluster: ClusterSchema.optional(),
   node: NodeSchema.optional(),

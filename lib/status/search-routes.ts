@@ -9,7 +9,8 @@ import { live } from './services.ts';
 
 export const searchRoutes = [
   route('get /api/search', {
-    summary: 'Clusters, nodes, services, incidents, alerts, rules and dashboards that contain some words',
+    summary:
+      'Clusters, checks, hosts, nodes, services, incidents, alerts, rules and dashboards that contain some words',
     query: SEARCH_QUERY,
     answer: SearchSchema,
     handle: ({ query, lang }) => search({ ...query, lang }),

@@ -7,7 +7,9 @@ import { AT, count, LANG, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import { findServices } from '#lib/infrastructure/api/infrastructure.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
+import { namesBy } from '#lib/model/titles.ts';
 
 import { readClusters, readNodes } from './read.ts';
 import { SearchSchema } from './search-schema.ts';
@@ -28,8 +30,15 @@ export const SEARCH_QUERY = {
 export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY>): Promise<SearchDto> => {
   const words = q ?? '';
   const all = { lang, at, limit: 1000, cursor: null, cluster: null };
-  const found = <T>(all: readonly T[], textsOf: (each: T) => readonly (string | null)[]): T[] =>
-    all.filter((each) => matchesAll(words, textsOf(each).map(String))).slice(0, limit);
+  const found = <T>(all: readonly T[], textsOf: (each: T) => readonly (string | null | undefined)[]): T[] =>
+    all
+      .filter((each) =>
+        matchesAll(
+          words,
+          textsOf(each).filter((text) => text != null),
+        ),
+      )
+      .slice(0, limit);
   const [{ clusters }, { nodes }, alerts, incidents, rules, services] = await Promise.all([
     readClusters({ lang, at }),
     readNodes({ at, lang, limit: Infinity }),
@@ -49,9 +58,20 @@ export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY
     ),
     promptOr(findServices(at, words, limit), []),
   ]);
+  const naming = live().naming();
+  const hosts = new Set(nodes.flatMap((node) => placeOf(node).host ?? []));
+  const nameOf = namesBy(naming.titles);
   return SearchSchema.parse({
-    clusters: found(clusters, ({ name, system }) => [name, system]),
-    nodes: found(nodes, ({ id, name, labels }) => [id, name, ...Object.values(labels)]),
+    checks: found(
+      Object.entries(naming.checks).flatMap(([id, { url }]) => (url === null ? [] : { id, url })),
+      ({ id, url }) => [id, nameOf('cluster', id), url],
+    ),
+    hosts: found(
+      Array.from(hosts, (id) => ({ id })),
+      ({ id }) => [id, nameOf('host', id)],
+    ),
+    clusters: found(clusters, ({ id, title, system }) => [id, title, system]),
+    nodes: found(nodes, ({ id, name, title, labels }) => [id, name, title, ...Object.values(labels)]),
     incidents: found(incidents, ({ id, owner, news }) => [`#${id}`, owner, ...news.map((each) => each.text)]),
     alerts,
     services,

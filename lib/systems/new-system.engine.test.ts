@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
+import { NO_NAMING } from '#lib/model/titles.ts';
 import type { AddedTargetsDto, AddressReportDto } from '#lib/targets/api/schema.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 import { openObjects } from '#lib/storage/objects.ts';
@@ -103,6 +104,7 @@ test('a new entry in the registry is detected, added, monitored and listed, with
   const added = openAddedTargets(await openObjects(folder), () => 0);
   const targets = createTargetCommands({
     added,
+    titles: { naming: () => NO_NAMING, set: async () => undefined },
     connector: createConnector(),
     given: () => empty.config,
     configure: () => undefined,

@@ -9,6 +9,7 @@ import type { TestContext } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
+import { NO_NAMING } from '#lib/model/titles.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { openObjects } from '#lib/storage/objects.ts';
 
@@ -25,6 +26,7 @@ const begin = async (t: TestContext) => {
   let configured = 0;
   const commands = createTargetCommands({
     added: openAddedTargets(await openObjects(folder), () => 5000),
+    titles: { naming: () => NO_NAMING, set: async () => undefined },
     connector: createConnector(),
     given: () => given.config,
     configure: () => (configured += 1),

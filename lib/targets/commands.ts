@@ -9,6 +9,8 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Config } from '#lib/settings/config.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import { titleIn } from '#lib/model/titles.ts';
+import type { TitleStore } from '#lib/titles/titles.ts';
 import { accessOf } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
 import { readGrafanaRules } from './grafana-rules.ts';
@@ -22,6 +24,7 @@ import type { ListedTarget, AddedTargets } from './added-targets.ts';
 
 export interface TargetOptions {
   readonly added: AddedTargets;
+  readonly titles: Pick<TitleStore, 'naming' | 'set'>;
   readonly connector: Connector;
   /** The configuration without these targets. */
   readonly given: () => Config;
@@ -30,6 +33,11 @@ export interface TargetOptions {
   readonly record: (event: MainEvent) => void;
   /** Monotonic. */
   readonly now: () => Ms;
+}
+
+/** The title isn't part of a target: it belongs to its name. Absent: it stays. */
+interface Titled {
+  readonly title?: string | undefined;
 }
 
 const UNDO_MS: Ms = 600_000;
@@ -41,7 +49,7 @@ const httpUrlOf = (text: string): URL | null => {
 
 /** API operations on targets that aren't in a configuration file. */
 export const createTargetCommands = (options: TargetOptions) => {
-  const { added, connector, now } = options;
+  const { added, titles, connector, now } = options;
   /** Only in memory, so that the secrets of a removed target leave the disk at once. */
   const undoable = new LRUCache<string, AddedTarget>({ max: 100, ttl: UNDO_MS });
   const emit = (variant: 'added' | 'removed', target: AddedTarget, actor: string | null): void => {
@@ -96,16 +104,20 @@ export const createTargetCommands = (options: TargetOptions) => {
       return readGrafanaRules(url, token, connector, now);
     },
     /** @throws TargetRejected */
-    watch: async (
-      target: Omit<AddedTarget, 'id' | 'addedAt' | 'targets' | 'leftOut'>,
-    ): Promise<AddedTarget> => {
+    watch: async ({
+      title,
+      ...target
+    }: Omit<AddedTarget, 'id' | 'addedAt' | 'targets' | 'leftOut'> & Titled): Promise<AddedTarget> => {
+      const isFirst = added.list().every(({ name }) => name !== target.name);
       const one = await added.add(await withTargets(target), options.given());
       options.configure();
       emit('added', one, target.actor);
+      // A removed target of this name may have left its title behind.
+      if (isFirst || title !== undefined) await titles.set('cluster', one.name, title ?? '');
       return one;
     },
     /** @returns null if there is no such target @throws TargetRejected */
-    edit: async (id: string, edit: TargetEdit): Promise<AddedTarget | null> => {
+    edit: async (id: string, { title, ...edit }: TargetEdit & Titled): Promise<AddedTarget | null> => {
       const change = await added.edit(id, edit, options.given());
       if (change === null) return null;
       const { before, after } = change;
@@ -116,6 +128,9 @@ export const createTargetCommands = (options: TargetOptions) => {
         emit('removed', before, null);
         emit('added', after, null);
       }
+      const kept =
+        before.name === after.name ? undefined : titleIn(titles.naming().titles, 'cluster', before.name);
+      if ((title ?? kept) !== undefined) await titles.set('cluster', after.name, title ?? kept ?? '');
       return after;
     },
     /** @returns null if no such target was removed lately @throws TargetRejected */

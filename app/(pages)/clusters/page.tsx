@@ -1,7 +1,9 @@
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
 
-import { readFirstClusters, readPreferences } from '#lib/pages/page.ts';
+import { clusterHref, withQuery } from '#components/shell/hrefs.ts';
+import { checkIn } from '#lib/model/titles.ts';
+import { readFirstClusters, readNaming, readPreferences } from '#lib/pages/page.ts';
 import { server } from '#lib/pages/server.ts';
 
 export const metadata = { title: 'Consensus' };
@@ -10,13 +12,11 @@ export const metadata = { title: 'Consensus' };
 export default async function ClustersRoute({ searchParams }: PageProps<'/clusters'>) {
   const { lang } = await readPreferences();
   const clusters = (await readFirstClusters(lang))?.clusters ?? [];
-  const first = clusters.find((cluster) => cluster.protocol !== 'none') ?? clusters[0];
-  if (first !== undefined) {
-    const query = new URLSearchParams();
-    for (const [name, value] of Object.entries(await searchParams))
-      if (typeof value === 'string') query.set(name, value);
-    redirect(`/clusters/${encodeURIComponent(first.id)}${query.size === 0 ? '' : `?${query.toString()}`}`);
-  }
+  const naming = await readNaming();
+  const first =
+    clusters.find(({ protocol }) => protocol !== 'none') ??
+    clusters.find(({ id }) => checkIn(naming, id)?.url == null);
+  if (first !== undefined) redirect(withQuery(clusterHref(first.id), await searchParams));
   const say = (code: string): string => server().renderText({ code, params: {} }, lang);
   return (
     <>

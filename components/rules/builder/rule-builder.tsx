@@ -4,7 +4,7 @@ import { Choice } from '#components/marks/choice.tsx';
 import { Field } from '#components/marks/field.tsx';
 import type { RuleForm } from '#components/rules/draft.ts';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import { COMPARISONS, conditionOf, exprOf } from '#lib/view/rule-builder/condition.ts';
 import type { Condition, SignalSubject, Subject } from '#lib/view/rule-builder/condition.ts';
 import { SIGNAL_IDS, SIGNALS } from '#lib/view/rule-builder/signals.ts';
@@ -23,13 +23,17 @@ const FIRST_DURATION = '2m';
 
 const Scope = ({ subject, onChange }: { subject: SignalSubject; onChange: (subject: Subject) => void }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   const { scope: label, listedBy } = SIGNALS[subject.signal];
   const names = [...new Set(['', ...useLabelValues(label, listedBy), subject.scope])];
   return (
     <Choice
       label={t('builder.of')}
       value={subject.scope}
-      options={names.map((name) => [name, name || t('builder.any', { label })] as const)}
+      options={names.map(
+        (name) =>
+          [name, (label === 'cluster' ? nameOf(label, name) : name) || t('builder.any', { label })] as const,
+      )}
       onChange={(scope) => onChange({ ...subject, scope })}
     />
   );

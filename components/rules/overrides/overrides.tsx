@@ -4,8 +4,9 @@ import useSWR from 'swr';
 import { Button } from '#components/marks/button.tsx';
 import { Choice } from '#components/marks/choice.tsx';
 import { Field } from '#components/marks/field.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -27,6 +28,7 @@ const ClusterMenu = ({
   without: readonly string[];
   onChoose: (id: string) => void;
 }) => {
+  const nameOf = useNameOf();
   const others = useSnapshot().clusters.filter(({ id }) => !without.includes(id));
   return (
     others.length > 0 && (
@@ -38,7 +40,9 @@ const ClusterMenu = ({
       >
         <option value="">{label}</option>
         {others.map(({ id }) => (
-          <option key={id}>{id}</option>
+          <option key={id} value={id}>
+            {nameOf('cluster', id)}
+          </option>
         ))}
       </select>
     )
@@ -73,7 +77,7 @@ const Override = ({
         {clusters === null && <b>{t('overrides.everywhere')}</b>}
         {clusters?.map((id) => (
           <b key={id} className="flex items-center">
-            {id}
+            <Name kind="cluster" id={id} />
             {change && (
               <Button
                 className="ghost"

@@ -9,6 +9,7 @@ import { parsed } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { matchersFor } from '#lib/model/alerts/silence-matchers.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { namesBy } from '#lib/model/titles.ts';
 
 import { endOf } from '../silences/api/silences.ts';
 import { silenceMatchers } from '../silences/silence.ts';
@@ -30,11 +31,20 @@ export const acknowledge = ({
   live().alerts.acknowledge({ alerts, by, until: untilOf(span), actor: by ?? actor() });
 
 /** The alerts of a message that still fire, for the link in it. Its token is the only permission that is needed. */
-export const readLinkedAlerts = async (token: string, lang: Lang): Promise<{ alerts: AlertDto[] }> => {
+export const readLinkedAlerts = async (
+  token: string,
+  lang: Lang,
+): Promise<{ alerts: (AlertDto & { where: string })[] }> => {
   const ids = new Set(await live().alerts.linked(token));
   const none = { at: null, state: null, cluster: null, incident: null, cursor: null };
   const { alerts } = await readAlerts({ ...none, lang, limit: ids.size }, ids);
-  return { alerts };
+  const nameOf = namesBy(live().naming().titles);
+  return {
+    alerts: alerts.map((alert) => ({
+      ...alert,
+      where: nameOf('subject', alert.node ?? alert.cluster ?? alert.labels.instance ?? ''),
+    })),
+  };
 };
 
 /** Acknowledges or silences the alerts of a message. */

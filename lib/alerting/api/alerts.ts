@@ -4,7 +4,7 @@ import { eventsIn } from '#lib/events/api/read-events.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { alertOf } from '#lib/events/reduce.ts';
-import { iso, isoOrNull, textDto, visibleOrNull } from '#lib/http/dto.ts';
+import { currentTitles, iso, isoOrNull, textDto, visibleOrNull } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choices, count, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
@@ -199,6 +199,7 @@ export const readAlerts = async (
     incident,
     states,
     filter: query.q ?? '',
+    ...(query.q == null ? {} : { titles: currentTitles() }),
     externalLabels: engine.externalLabels(),
     limit: start + query.limit,
     whole: query.whole ?? 0,

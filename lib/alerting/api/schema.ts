@@ -99,7 +99,10 @@ export const AlertNotificationsSchema = z.object({
 export type AlertNotificationsDto = z.infer<typeof AlertNotificationsSchema>;
 
 /** The alerts of a message that still fire. */
-export const LinkedAlertsSchema = z.object({ alerts: z.array(AlertSchema) });
+export const LinkedAlertsSchema = z.object({
+  /** `where` is what people call its node, or else its cluster or instance. */
+  alerts: z.array(AlertSchema.extend({ where: z.string() })),
+});
 /** What the reader of a message does about its alerts. A silence needs an end. */
 export const ResponseRequestSchema = z.object({
   action: z.enum(['acknowledge', 'silence']),

@@ -21,11 +21,26 @@ const MAX_NAME = 100;
 const MAX_SENTENCE = 300;
 const MAX_DESCRIPTION = 1000;
 
-/** The labels that say where an alert is, as names and values. */
-const placeOf = (labels: Labels): (readonly [string, string])[] =>
-  ['cluster', labels.node ? 'node' : 'instance'].flatMap((name) =>
-    labels[name] ? [[name, shorten(labels[name], MAX_NAME)] as const] : [],
-  );
+/** Where an alert is, as kinds and names. A check is one place, although it is a cluster and a node. */
+const placeOf = (labels: Labels, annotations: Labels): (readonly [string, string])[] => {
+  const {
+    cluster_title: cluster = labels.cluster,
+    node_title: node = labels.node,
+    host_title: host,
+  } = annotations;
+  const places: (readonly [string, string | undefined])[] =
+    annotations.check_url === undefined
+      ? [
+          ['cluster', cluster],
+          node
+            ? ['node', node === cluster ? '' : node]
+            : host
+              ? ['host', host]
+              : ['instance', labels.instance],
+        ]
+      : [['check', node ?? cluster]];
+  return places.flatMap(([kind, name]) => (name ? [[kind, shorten(name, MAX_NAME)] as const] : []));
+};
 
 /**
  * `[FIRING:2] NodeDown, DiskFull (kv, kv-1)`: how many alerts fire (`2+` if the message has no room for all), their
@@ -43,7 +58,7 @@ export const titleOf = ({
   const shown = names.slice(0, MAX_NAMES).map((name) => shorten(name, MAX_NAME));
   const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
   const count = status === 'firing' ? `:${firing}${truncatedAlerts > 0 ? '+' : ''}` : '';
-  const place = placeOf(commonLabels)
+  const place = placeOf(commonLabels, commonAnnotations)
     .map(([, value]) => value)
     .join(', ');
   const note = commonAnnotations.may_repeat === undefined ? '' : ' (may repeat)';
@@ -91,6 +106,15 @@ const runbookOf = ({ runbook_url: written }: Labels, { text, link }: Markup): st
   return /^https?:\/\//i.test(url) ? link('Runbook', url) : text(`Runbook: ${url}`);
 };
 
+const wordsOf = (text: string): string =>
+  ` ${text
+    .split(/[.:]?(?:[\s,=()[\]]|$)/)
+    .filter(Boolean)
+    .join(' ')} `;
+
+/** Whether a sentence has a name as whole words. */
+const mentions = (sentence: string, name: string): boolean => wordsOf(sentence).includes(wordsOf(name));
+
 /** What happened, where unless the summary says so, why, and what to do. */
 const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): string => {
   const { labels, annotations, status } = alert;
@@ -99,10 +123,12 @@ const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): stri
   const sentence = oneLine(annotations.summary) || description || labelText(labels);
   const isSaid = sentence === description;
   const summary = shorten(sentence, Math.max(detail.summary, isSaid ? detail.description : 0));
-  const words = summary.split(/[.:]?(?:[\s,=()[\]]|$)/);
   const parts = [
     detail.hasLink ? linked(summary, url) : text(summary),
-    ...placeOf(labels).flatMap(([name, value]) => (words.includes(value) ? [] : [text(`${name} ${value}`)])),
+    ...placeOf(labels, annotations).flatMap(([kind, name]) =>
+      mentions(summary, name) ? [] : text(`${kind} ${name}`),
+    ),
+    ...(annotations.check_url === undefined ? [] : [text(shorten(annotations.check_url, MAX_SENTENCE))]),
   ];
   // Its description tells of a state that is over.
   if (status === 'resolved') return `Resolved: ${parts.join(' · ')}`;

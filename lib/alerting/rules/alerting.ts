@@ -27,6 +27,8 @@ export interface TemplateData {
 export interface Templates {
   /** @param name the alert's name, for error messages */
   expand(name: string, text: string, data: TemplateData, at: Ms): Task<string>;
+  /** The template of an annotation for the alert with these labels. Absent: as the rule has it. */
+  readonly annotationOf?: (rule: Rule, annotation: string, text: string, labels: Labels) => string;
 }
 
 /** A state transition of an alert. `inactive` is the state before it became active and after it was removed. */
@@ -74,10 +76,12 @@ type VariedRule = Rule & { readonly variants?: Variants | null };
 function* activeOf(varied: VariedRule, sample: TemplateData, at: Ms, templates: Templates): Task<Active> {
   const rule = varied.variants?.of(sample.labels) ?? varied;
   const data = { labels: sample.labels, value: sample.value };
-  function* expand(texts: Labels): Task<Labels> {
+  function* expand(texts: Labels, templateOf?: Templates['annotationOf']): Task<Labels> {
     const expanded: [string, string][] = [];
-    for (const [name, text] of Object.entries(texts))
-      expanded.push([name, yield* templates.expand(rule.name, text, data, at)]);
+    for (const [name, text] of Object.entries(texts)) {
+      const template = templateOf?.(varied, name, text, sample.labels) ?? text;
+      expanded.push([name, yield* templates.expand(rule.name, template, data, at)]);
+    }
     return Object.fromEntries(expanded);
   }
   const labels = overlay(withoutName(sample.labels), {
@@ -87,7 +91,7 @@ function* activeOf(varied: VariedRule, sample: TemplateData, at: Ms, templates: 
   return {
     id: `${rule.id}/${fingerprint(labels)}`,
     labels,
-    annotations: yield* expand(rule.annotations),
+    annotations: yield* expand(rule.annotations, templates.annotationOf),
     value: sample.value,
   };
 }

@@ -1,3 +1,5 @@
+import { labelTitle } from '#lib/alerting/alert-titles.ts';
+import type { Named } from '#lib/alerting/alert-titles.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
@@ -7,11 +9,13 @@ import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
-import { hostNamed, placeOf } from '#lib/model/clusters/place.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import { SERVICE_ALERT } from '#lib/model/service.ts';
 import type { Text } from '#lib/model/text.ts';
+import { namesBy, titleIn } from '#lib/model/titles.ts';
+import type { NameOf, Naming, Titles } from '#lib/model/titles.ts';
 
 import type { Enrich } from './alerting.ts';
 import { BUILTIN_IDS } from './builtin-rules.ts';
@@ -22,7 +26,8 @@ type Known = Topology & Partial<Pick<Projection, 'incidents'>>;
 export interface EnrichOptions {
   readonly projection: () => Known;
   readonly externalUrl: () => string;
-  readonly render: (text: Text) => string;
+  readonly naming: () => Naming;
+  readonly render: (text: Text, nameOf: NameOf) => string;
 }
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
@@ -54,10 +59,13 @@ const unreadOf = ({ members }: ClusterStatus, { nodes }: Topology): Text[] =>
     .slice(0, 1);
 
 /** The subject and the value of an alert whose rule has no summary. */
-const plainSummary = ({ labels, value }: Alert): string => {
+const plainSummary = ({ labels, value }: Alert, named: Named): string => {
   const { alertname, severity: _severity, [RECEIVER_LABEL]: _receiver, ...others } = labels;
+  const label = ['node', 'instance', 'service', 'cluster'].find((each) => each in others);
   const subject =
-    others.node ?? others.instance ?? others.service ?? others.cluster ?? Object.values(others).join(', ');
+    label === undefined
+      ? Object.values(others).join(', ')
+      : (labelTitle(label, others, named) ?? others[label]);
   const shown = Number.isInteger(value) ? value : Number(value.toPrecision(4));
   return `${alertname}${subject === '' ? '' : ` on ${subject}`}: the value is ${shown}.`;
 };
@@ -66,12 +74,14 @@ const plainSummary = ({ labels, value }: Alert): string => {
  * Notes the clusters of an alert's node when it begins to fire. Built-in alerts also get what the headline knows, and their
  * runbook: templates can't say that, since it is in no series.
  */
-export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions): Enrich => {
+export const createEnrich = ({ projection, externalUrl, naming, render }: EnrichOptions): Enrich => {
   /** Thousands of alerts may quote the same sentence. */
-  const rendered = new WeakMap<Text, string>();
+  const byTitles = new WeakMap<Titles, WeakMap<Text, string>>();
   const textOf = (text: Text): string => {
-    const known = rendered.get(text) ?? render(text);
-    rendered.set(text, known);
+    const { titles } = naming();
+    const rendered = byTitles.get(titles) ?? new WeakMap<Text, string>();
+    const known = rendered.get(text) ?? render(text, namesBy(titles));
+    byTitles.set(titles, rendered.set(text, known));
     return known;
   };
   const joined = (...parts: (Text | string | null | undefined)[]): string =>
@@ -99,12 +109,12 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
           ? conditionCause(node)
           : (placeCauseOf(node, now) ?? nodeCause(node, clusters));
       const impact = clusters.map(impactSentence);
-      const check = clusters.find(({ system, members }) => system === 'heartbeats' && members.length === 1);
+      // The verdict on a check would repeat the summary, which has its name.
+      const isNamedAsCheck =
+        titleIn(naming().titles, 'node', node.id) !== undefined &&
+        clusters.some(({ members }) => members.length === 1);
       return {
-        summary:
-          check !== undefined && hostNamed(node.id) !== node.id
-            ? (summary ?? '').replace(node.id, () => check.name)
-            : joined(summary, ...impact),
+        summary: joined(summary, ...(isNamedAsCheck ? [] : impact)),
         description: joined(...cause, next, description),
         ...summaryAnnotations({ impact, cause, next }, textOf),
       };
@@ -146,7 +156,13 @@ export const createEnrich = ({ projection, externalUrl, render }: EnrichOptions)
     // An alert that its rule no longer returns keeps its last annotations, which are complete.
     const isExpanded = alert.annotations !== before?.annotations;
     if (alert.ruleId.startsWith('ui-') && !alert.annotations.summary)
-      return { ...placed, annotations: { ...alert.annotations, summary: plainSummary(alert) } };
+      return {
+        ...placed,
+        annotations: {
+          ...alert.annotations,
+          summary: plainSummary(alert, { naming: naming(), nodes: projection().nodes }),
+        },
+      };
     return isExpanded && BUILTIN_IDS.has(alert.ruleId)
       ? { ...placed, annotations: annotationsOf(alert) }
       : placed;

@@ -73,3 +73,17 @@ export const missingSeries = async (expr: string, index: SeriesIndex): Promise<T
   const hasOtherWay = needs.length > MAX_SELECTORS || /\b(?:vector|absent\w*)\s*\(/.test(expr);
   return hasOtherWay || reasons.some(({ length }) => length === 0) ? [] : (reasons[0] ?? []);
 };
+
+/**
+ * The ids of the clusters and checks that an expression asks Quorate's own series for. Their series outlast them by minutes.
+ * @throws PromqlError
+ */
+export const clustersNamedIn = (expr: string): string[] => [
+  ...new Set(
+    allNeedsOf(expr, () => []).flatMap(({ selector: { name, matchers } }) =>
+      matchers.flatMap((each) =>
+        name.startsWith('quorate_') && each.name === 'cluster' && each.op === '=' ? each.value : [],
+      ),
+    ),
+  ),
+];

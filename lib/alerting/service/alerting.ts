@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 
+import type { Named } from '#lib/alerting/alert-titles.ts';
 import { builtinGroups, builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
 import { limitText } from '#lib/alerting/rules/expr.ts';
 import type { Alert } from '#lib/alerting/rules/rule.ts';
@@ -14,6 +15,7 @@ import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Naming } from '#lib/model/titles.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 import { createQueryMemory, samplesInHeap } from '#lib/query/service/query-memory.ts';
@@ -49,6 +51,7 @@ import { followSystems, monitoredSystems } from '../rules/service/monitored-syst
 import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
 import { enrichInEnglish } from '../rules/service/rule-enrichment.ts';
+import { withTitles } from '../rules/titled-templates.ts';
 import { RuleFiles } from '../rules/service/rule-files.ts';
 import { RuleManager } from '../rules/service/rule-manager.ts';
 import type { RuleManagerOptions } from '../rules/service/rule-manager.ts';
@@ -115,6 +118,7 @@ export interface AlertingOptions {
   readonly runner: QueryRunner;
   readonly history: () => HistoryReads;
   readonly projection: () => Projection;
+  readonly naming: () => Naming;
   readonly appender: Appender;
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
@@ -292,12 +296,14 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const { parsed, query, templates } = createExpressions(queryable, settings);
   let currentTemplates = templates();
 
+  const named = (): Named => ({ naming: options.naming(), nodes: projection().nodes });
   const externalLabels = () => config.externalLabels;
   const silences: Silences = new Silences({ ...options, externalLabels, notifications: () => notifications });
   const alertOf = (id: string): Alert | null => manager.alert(id) ?? external.alert(id);
   const notifications = new Notifications({
     ...options,
     current: alertOf,
+    named,
     silencedBy: silences.silencedBy.bind(silences),
     isMaintained: (...alert) => silences.withheldBy(...alert).length > 0,
     acknowledgedUntil: (id) => acknowledgedUntil(projection().alerts.get(id) ?? {}),
@@ -320,8 +326,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
         ? options.remote().instant(expr, at, group.intervalMs)
         : query(expr, at),
     queryLogFile: () => settings.config().queryLogFile,
-    templates: () => currentTemplates,
-    enrich: enrichInEnglish({ projection, externalUrl }),
+    templates: () => withTitles(currentTemplates, named()),
+    enrich: enrichInEnglish({ projection, externalUrl, naming: options.naming }),
   });
 
   const files = new RuleFiles({

@@ -5,6 +5,7 @@ import { scheme } from '#lib/config/value-keys.ts';
 import { discoveryKeys } from '#lib/discovery/config/keys.ts';
 import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
 import { sources } from '#lib/discovery/config/sources.ts';
+import { TitleSchema } from '#lib/http/schema.ts';
 import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag, numeric } from '#lib/model/yaml/scalar.ts';
@@ -17,7 +18,13 @@ import { writeCheckKeys } from './write-check-keys.ts';
 
 const clusterId = z
   .string()
-  .regex(/^[a-z0-9][a-z0-9._-]{0,62}$/, 'a name is 1–63 of a–z 0–9 . _ - and begins with a letter or digit');
+  .regex(
+    /^[a-z0-9][a-z0-9._-]{0,62}$/,
+    'a name is 1–63 of a–z 0–9 . _ - and begins with a letter or digit; put any other text in title',
+  );
+const title = TitleSchema.optional().describe(
+  'What pages and messages [call it](../titles.md), in any language.',
+);
 
 const observer = z.string().min(1);
 const vantageKeys = { observers: z.array(observer).optional(), via: observer.optional() };
@@ -40,6 +47,7 @@ const sensitivityKeys = z
 
 const clusterKeys = z.strictObject({
   name: clusterId,
+  title,
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
   scheme: scheme.default('http'),
   write_check: writeCheckKeys,
@@ -75,6 +83,7 @@ const clusterKeys = z.strictObject({
 
 const heartbeatKeys = z.strictObject({
   name: clusterId,
+  title,
   interval: positive.default(1000),
   timeout: positive.optional(),
   ...checkKeys,

@@ -607,6 +607,25 @@ test('each cause has its own impact, and is kept with its beginning', () => {
   );
 });
 
+test('a host whose checks get errors is not said to be down, then or afterwards', () => {
+  const onHost = (node: string) => ({ mustAgree: false, nodes: { [node]: { host: 'h1' } } });
+  const { projection, setNode, setLevel, pass } = createProjection({ p: onHost('p-1'), q: onHost('q-1') });
+  for (const name of ['p', 'q']) {
+    setNode(`${name}-1`, 'down');
+    const node = projection.nodes.get(`${name}-1`) ?? assert.fail();
+    projection.nodes.set(node.id, { ...node, failure: { kind: 'answer', error: 'answered 500' } });
+    setLevel(name, 'lost');
+  }
+  pass(10);
+  assert.match(summaries(projection)[0]?.[0] ?? '', /^Host h1: all services are down/);
+  for (const name of ['p', 'q']) {
+    setNode(`${name}-1`, 'up');
+    setLevel(name, 'healthy');
+  }
+  pass(1);
+  assert.match(wholeOf(projection)[0] ?? '', /^Host h1: all services were down/);
+});
+
 test('merging keeps the outage and the severity of the younger incident', () => {
   const { projection, setNode, setLevel, pass } = createProjection({ p: inZones('p'), q: inZones('q') });
   setNode('p-a', 'down');

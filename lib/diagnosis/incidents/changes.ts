@@ -74,7 +74,11 @@ const continued = (
         }
       : incident;
   const { summary, place, causes, ...told } = momentOf(troubles, projection, failed);
-  const moment = { ...told, place: place?.place };
+  const moment = {
+    ...told,
+    place: place?.place,
+    ...(place?.state === 'running' && ({ isRunning: true } as const)),
+  };
   const { worst } = incident;
   const isGrave = troubles.some(({ cluster }) => cluster === null || harmsClients(effectOf(cluster)));
   const clusters = union(

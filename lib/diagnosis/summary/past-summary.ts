@@ -117,14 +117,15 @@ export const pastSummary = (
   );
   const failed = failedWrites(outages ?? [], clusterOf);
   const place = losses === undefined ? worst?.place : undefined;
+  const state = worst?.isRunning === true ? 'running' : 'down';
   const isSpared = outages?.length === 0 && clusters.length > 0 && stops.length + unseen.length === 0;
   return concise({
     title:
       place === undefined
         ? (impact[0] ?? plainTitle(clusters.map(nameOf), severity))
         : failed === null
-          ? message('past.place', { place })
-          : message('past.place-outage', { place, ...failed }),
+          ? message('past.place', { place, state })
+          : message('past.place-outage', { place, state, ...failed }),
     impact: [
       ...impact,
       ...(unseen.length === 0 ? [] : [message('past.unseen', { names: listed(unseen.map(nameOf)) })]),

@@ -53,8 +53,10 @@ export const placeCause = (domain: FailedDomain): Text => {
 /** The parameters of a title about a silent place. */
 export const placeState = (domain: FailedDomain): { place: string; state: string } => {
   const { kind, nodes } = domain;
-  // A host that refuses or accepts connections is running.
-  const isRunning = kind === 'host' && nodes.every((node) => isRefusing(node) || node.accepts === true);
+  // A host that refuses or accepts connections, or answers with an error, is running.
+  const isRunning =
+    kind === 'host' &&
+    nodes.every((node) => isRefusing(node) || node.accepts === true || node.failure?.kind === 'answer');
   const state = nodes.every((node) => node.state === 'suspect') ? 'suspect' : isRunning ? 'running' : 'down';
   return { place: domainName(domain), state };
 };

@@ -19,6 +19,7 @@ import { READERS, rowOf } from './panels.ts';
 import { EMBED_PANELS, EmbedSchema } from './schema.ts';
 import type { EmbedDto, EmbedPanelName } from './schema.ts';
 import { live } from './services.ts';
+import { titlesOfPanel } from './titles.ts';
 import { embedContent, hasValidToken } from './token.ts';
 
 const isBrief = (query: URLSearchParams): boolean => query.get('brief') === '1';
@@ -47,7 +48,12 @@ export const readEmbed = (panel: string, query: URLSearchParams, lang: Lang): Pr
       const [data, { monitor }] = await Promise.all([READERS[panel](options), readStatus(options)]);
       const isLimited = options.cluster !== null && takesCluster(panel);
       const shown = data.panel === 'overview' && isBrief(query) ? briefOverview(data, lang) : data;
-      return { ...shown, isolated: monitor.isolated, scope: isLimited ? (await rowOf(options)).name : null };
+      const framed = {
+        ...shown,
+        isolated: monitor.isolated,
+        scope: isLimited ? (await rowOf(options)).name : null,
+      };
+      return { ...framed, titles: titlesOfPanel(framed, live().naming().titles) };
     }
     const known = EMBED_PANELS.join(', ');
     throw embedProblem('not-found', 'unknown-panel', { name: panel, known }, lang, 'panel');

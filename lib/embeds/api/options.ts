@@ -8,6 +8,7 @@ import { UNITS } from '#lib/model/series/unit.ts';
 import type { Unit } from '#lib/model/series/unit.ts';
 import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { NO_TITLES } from '#lib/model/titles.ts';
 
 /** Options in the URL of an embedded panel. */
 export interface EmbedOptions {
@@ -45,6 +46,7 @@ export const frameOf = ({ at, rangeMs }: EmbedOptions, shown: string) => ({
   rangeMs,
   isolated: null,
   scope: null,
+  titles: NO_TITLES,
 });
 
 type Params = Readonly<Record<string, string>>;

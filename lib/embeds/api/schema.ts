@@ -15,6 +15,7 @@ import {
   NodesSchema,
   TimelineSchema,
 } from '#lib/status/schema.ts';
+import { TitlesSchema } from '#lib/titles/api/schema.ts';
 
 /** Schemas of embedded panels: `/embed/<panel>/data` and `/api/embeds…`. */
 
@@ -48,6 +49,8 @@ const frame = {
   isolated: TextSchema.nullable(),
   /** The name of the cluster that the panel was limited to; null: none. */
   scope: z.string().nullable(),
+  /** What people see instead of the ids in this answer. */
+  titles: TitlesSchema,
 };
 
 const availability = z.array(

@@ -53,14 +53,14 @@ const badge = (name: string, state: string, fill: string): string => {
 const drawBadge = async (query: URLSearchParams, lang: Lang): Promise<string> => {
   const data = await readEmbed('cluster', query, lang);
   if (data.panel !== 'cluster') throw new Error(`the panel is ${data.panel}`); // for the type
-  const { name, verdict, summary } = data.cluster;
+  const { name, title = name, verdict, summary } = data.cluster;
   const level = observedLevel(verdict.level, summary.strip, data.at);
   const isPartlyLost = level !== 'unknown' && effectOf(verdict) === 'stops-some-writes';
   const state = renderText(
     { code: isPartlyLost ? 'incidents.partly-lost' : `ui.level.${level}`, params: {} },
     lang,
   );
-  return badge(name, state, FILLS[isPartlyLost ? 'lost' : level]);
+  return badge(title, state, FILLS[isPartlyLost ? 'lost' : level]);
 };
 
 /** The state of one cluster as an image, for the same token as its panel. */

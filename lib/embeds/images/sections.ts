@@ -1,11 +1,15 @@
+import { currentTitles } from '#lib/http/dto.ts';
 import type { TextDto } from '#lib/http/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { partsOfList } from '#lib/messages/named.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
 import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
+import { memberName } from '#lib/model/clusters/member-name.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
 import { shownState, verdictRank } from '#lib/model/clusters/shown.ts';
 import type { ShownState } from '#lib/model/clusters/shown.ts';
+import { namesBy } from '#lib/model/titles.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { embedProblem } from '../api/options.ts';
@@ -220,9 +224,9 @@ const leaderSection = ({ cluster, lanes }: EmbedOf<'leader'>, t: Translate): Sec
 });
 
 const suspicionSection = ({ nodes, node, counts }: EmbedOf<'suspicion'>, t: Translate): Section => {
-  const rows = nodes.map(({ name, phi, downLimit, ...each }) => ({
+  const rows = nodes.map(({ name, title = name, phi, downLimit, ...each }) => ({
     tone: stateTone(shownState(each)),
-    name,
+    name: title,
     middle: t(`ui.state.${shownState(each)}`),
     value: `φ ${phiText(phi)} / ${phiText(downLimit)}`,
   }));
@@ -244,7 +248,7 @@ const suspicionSection = ({ nodes, node, counts }: EmbedOf<'suspicion'>, t: Tran
   };
 };
 
-const alertsSection = ({ counts, alerts }: EmbedOf<'alerts'>, t: Translate): Section => {
+const alertsSection = ({ counts, alerts, titles }: EmbedOf<'alerts'>, t: Translate): Section => {
   const firing = counts.critical + counts.warning;
   return {
     title: t('embed.alerts'),
@@ -253,7 +257,7 @@ const alertsSection = ({ counts, alerts }: EmbedOf<'alerts'>, t: Translate): Sec
     rows: alerts.map(({ rule, labels, severity, state }) => ({
       tone: state === 'firing' ? severityTone(severity) : 'unknown',
       name: rule,
-      middle: labels.node ?? labels.cluster ?? labels.instance ?? '',
+      middle: namesBy(titles)('subject', labels.node ?? labels.cluster ?? labels.instance ?? ''),
       value: t(`alerts.${state === 'firing' ? severity : state}`),
     })),
     notes: moreOf(firing + counts.pending + counts.suppressed - alerts.length, t),
@@ -281,7 +285,7 @@ const chartSection = (
 };
 
 const timelineSection = (
-  { counts, alerts, hasTooManyAlerts, rangeMs }: EmbedOf<'timeline'>,
+  { counts, alerts, hasTooManyAlerts, rangeMs, titles }: EmbedOf<'timeline'>,
   t: Translate,
 ): Section => ({
   title: t('embed.panel.timeline'),
@@ -289,7 +293,7 @@ const timelineSection = (
   sentence: hasTooManyAlerts ? t('embed.timeline-too-many') : t('embed.timeline', { ...counts, rangeMs }),
   rows: alerts.slice(0, MAX_ROWS).map(({ rule, subject, severity, state, periods }) => ({
     tone: state === 'firing' ? severityTone(severity) : state === 'resolved' ? 'ok' : 'unknown',
-    name: `${rule} ${subject}`,
+    name: `${rule} ${namesBy(titles)('subject', subject)}`,
     middle: periods.map(({ from, to, value }) => ({
       from,
       to,
@@ -303,7 +307,10 @@ const timelineSection = (
 
 const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Translate): Section => {
   const { level, title, cause } = data.headline;
-  const places = data.panel === 'fleet' ? data.columns.map(({ name }) => name || t('grid.elsewhere')) : [];
+  const places =
+    data.panel === 'fleet'
+      ? data.columns.map(({ name }) => namesBy(data.titles)('host', name) || t('grid.elsewhere'))
+      : [];
   const troubles = (cells: EmbedOf<'fleet'>['rows'][number]['cells']): string[] =>
     cells.flatMap(([worst], i) =>
       worst === undefined || worst.mark === 'up' || worst.mark === 'leader'
@@ -391,15 +398,30 @@ const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
 export const imageSections = (data: EmbedDto, lang: Lang): Section[] => {
   if (data.panel === 'chart' && data.histograms.length > 0)
     throw embedProblem('bad-request', 'image.histogram', {}, lang, 'query');
-  const t: Translate = (code, params = {}) => renderText({ code, params }, lang);
+  const t: Translate = (code, params = {}) => renderText({ code, params }, lang, currentTitles());
+  const nameOf = namesBy(data.titles);
+  const members = new Set(
+    'cluster' in data && 'members' in data.cluster ? data.cluster.members.map(({ node }) => node) : [],
+  );
+  const named = (ids: string): string =>
+    partsOfList(ids)
+      .map((id) =>
+        members.has(id) && 'cluster' in data && nameOf('node', id) === id
+          ? memberName(data.cluster.id, id, members)
+          : nameOf('subject', id),
+      )
+      .join('');
   return sectionsOf(data, t).map(({ rows = [], notes = [], ...section }) => ({
     ...section,
-    title: data.scope === null || 'cluster' in data ? section.title : `${section.title} · ${data.scope}`,
+    title:
+      data.scope === null || 'cluster' in data
+        ? named(section.title)
+        : `${section.title} · ${named(data.scope)}`,
     // Without a network, the states are only the last known ones.
     ...(data.isolated === null
       ? {}
       : { tone: 'unknown', sentence: `${data.isolated.text} ${section.sentence}` }),
-    rows: rows.slice(0, MAX_ROWS),
+    rows: rows.slice(0, MAX_ROWS).map((row) => ({ ...row, name: named(row.name) })),
     notes: [...moreOf(rows.length - MAX_ROWS, t), ...notes],
   }));
 };

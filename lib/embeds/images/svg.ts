@@ -1,6 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 
 import { toMarkup } from '#lib/model/strings/markup.ts';
+import { shortNames } from '#lib/model/strings/short-names.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { zonedText } from './sections.ts';
@@ -152,7 +153,12 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
   const drawRows = (rows: readonly Row[]): void => {
     const widest = (texts: readonly string[]): number =>
       Math.max(0, ...texts.map((text) => widthOf(text, 13)));
-    const nameWidth = Math.min(inner * 0.35, widest(rows.map(({ name }) => name)));
+    const whole = rows.map(({ name }) => name);
+    const nameWidth = Math.min(inner * 0.35, widest(whole));
+    const names = shortNames(
+      whole,
+      widest(whole) <= nameWidth ? Infinity : Math.floor(nameWidth / widthOf('n', 13)),
+    );
     const stripValues = rows.flatMap(({ middle, value }) => (typeof middle === 'string' ? [] : value));
     const left = PADDING + 20 + nameWidth + 12;
     for (const { tone, name, middle, value } of rows) {
@@ -160,7 +166,7 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
       const end = right - valueWidth - 12;
       box(PADDING, y, inner, 1, colors.line);
       mark(tone, y + 14, 1);
-      write(shortened(name, 13, nameWidth), PADDING + 20, y + 19, 13, { isBold: true });
+      write(shortened(names.get(name) ?? name, 13, nameWidth), PADDING + 20, y + 19, 13, { isBold: true });
       write(shortened(value, 13, valueWidth), right, y + 19, 13, { isRight: true });
       if (end - left > 24)
         if (typeof middle === 'string')

@@ -55,6 +55,7 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'put /api/imports/{source}': { body: { copied: null } },
   'post /api/restore': { body: { bytes: 1 } },
   'post /api/targets': { body: { kind: 'tcp', address: '127.0.0.1:1', name: 'x' } },
+  'put /api/titles': { body: { kind: 'cluster', id: 'x', title: 'X' } },
   'post /api/targets/probe': { body: { url: '127.0.0.1:1' } },
   '/api/ok-to-stop': { query: 'node=x' },
   'post /api/maintenance': { body: { node: ['x'] } },

@@ -52,6 +52,7 @@ import { stateRoutes } from '#lib/status/routes.ts';
 import { searchRoutes } from '#lib/status/search-routes.ts';
 import { targetRoutes } from '#lib/targets/api/routes.ts';
 import { ruleSourceRoutes } from '#lib/targets/api/rule-source-routes.ts';
+import { titleRoutes } from '#lib/titles/api/routes.ts';
 import { jaegerRoutes } from '#lib/traces/api/jaeger-routes.ts';
 import { traceRoutes } from '#lib/traces/api/routes.ts';
 import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
@@ -69,6 +70,7 @@ const pageRoutes = [
   ...infrastructureRoutes,
   ...eventRoutes,
   ...targetRoutes,
+  ...titleRoutes,
   ...pushStatusRoutes,
   ...heartbeatRoutes,
   ...metricRoutes,

@@ -6,6 +6,7 @@ import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { LiveChanges, LiveNode, NodeDetail } from '#lib/detection/live.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { AlertStatus, ClusterStatus, IncidentStatus } from '#lib/events/projection.ts';
+import { NO_NAMING } from '#lib/model/titles.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import type { AddedTarget } from '#lib/targets/added-target.ts';
 import { createTraceViews } from '#lib/traces/service/trace-views.ts';
@@ -318,6 +319,8 @@ export const engine: Engine = {
   monitorName: 'test',
   version: '1.0.0',
   stopping: new AbortController().signal,
+  naming: () => NO_NAMING,
+  titles: { inFile: () => [], set: async () => undefined },
   threads: () => [{ name: 'main', alive: true, restarts: 0, loopDelayP99Ms: 1 }],
   config: () => ({
     loadedAt: AT,
@@ -685,6 +688,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
  gateway: { respond: () => false, upgrade: () => false } },
   data: {
     leftovers: async () => ({ unstored: {}, recent: {} }),
+    setNaming: async () => undefined,
     rejectedRuleFiles: () => Promise.resolve([]),
     reach: async () => ({ up: 0, down: 0, roundMs: 0 }),
     adopt: async () => undefined,

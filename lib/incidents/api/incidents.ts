@@ -11,7 +11,7 @@ import { eventsIn } from '#lib/events/api/read-events.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import { closedIncidentOf } from '#lib/events/reduce.ts';
 import type { ClosedIncident } from '#lib/events/reduce.ts';
-import { iso, isoOrNull, textDto } from '#lib/http/dto.ts';
+import { currentTitles, iso, isoOrNull, textDto } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
@@ -24,6 +24,7 @@ import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { effectDuring } from '#lib/model/clusters/uptime.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { namesBy } from '#lib/model/titles.ts';
 
 import { explanationOf } from './explanation.ts';
 import { responseTo } from './response.ts';
@@ -119,7 +120,7 @@ export const INCIDENTS_QUERY = {
 const matches = (incident: IncidentDto, status: readonly string[]): boolean => {
   const { id, title, news, correction, owner, clusters, nodes } = incident;
   const text = [`#${id}`, id, owner, title.text, correction?.text, ...news.map((each) => each.text), ...nodes]
-    .concat(clusters.flatMap((cluster) => [cluster.id, cluster.name]))
+    .concat(clusters.flatMap((cluster) => [cluster.id, namesBy(currentTitles())('cluster', cluster.id)]))
     .join('\n')
     .toLowerCase();
   return status.every((word) => text.includes(word));

@@ -3,6 +3,8 @@ import type { AlertContext } from './alert-matching.ts';
 import type { Labels } from '../series/labels.ts';
 import { compileRegex, regexSize } from '../strings/regex.ts';
 import type { TextTest } from '../strings/regex.ts';
+import { namesBy, NO_TITLES } from '../titles.ts';
+import type { Titles } from '../titles.ts';
 
 /** The fields of a current or past alert that a filter evaluates. */
 export interface Filtered extends AlertContext {
@@ -32,24 +34,30 @@ const patternTest = (pattern: string): TextTest => {
   return compiled !== null && 'test' in compiled ? compiled.test : () => false;
 };
 
-const wordFilter = (word: string): AlertFilter => {
+const wordFilter = (word: string, titles: Titles): AlertFilter => {
   const part = word.toLowerCase();
-  const contains = (value: string): boolean => value.toLowerCase().includes(part);
+  const nameOf = namesBy(titles);
+  const contains = (value: string): boolean =>
+    [value, nameOf('subject', value)].some((text) => text.toLowerCase().includes(part));
   return ({ rule, labels, clusters = [] }) =>
     contains(rule) || clusters.some(contains) || Object.values(labels).some(contains);
 };
 
 /**
- * Parses a user's alert filter: words that the name or any label must contain, and matchers as in a silence. All terms
+ * Parses a user's alert filter: words that the name, a label or its title must contain, and matchers as in a silence. All terms
  * must match; an empty filter matches every alert.
  * @param externalLabels what alerts have where they lack a label of their own
  */
-export const alertFilter = (text: string, externalLabels: Labels = {}): AlertFilter => {
+export const alertFilter = (
+  text: string,
+  externalLabels: Labels = {},
+  titles: Titles = NO_TITLES,
+): AlertFilter => {
   const found = [...text.matchAll(TERM)].map(({ groups = {} }) => groups);
   const all = found.map(({ name = '' }) => ({ name }));
   const terms = found.map(({ name, sign, quoted, bare = '', word = '' }): AlertFilter => {
     const op = OPS.find((each) => each === sign);
-    if (name === undefined || op === undefined) return wordFilter(word);
+    if (name === undefined || op === undefined) return wordFilter(word, titles);
     const matcher = { name, op, value: quoted === undefined ? bare : unescaped(quoted) };
     const fits: TextTest = op.endsWith('~') ? patternTest(matcher.value) : (value) => value === matcher.value;
     return (alert) => {

@@ -4,6 +4,8 @@ import type { UrlSettings } from './target-url.ts';
 const MAX_LENGTH = 63;
 const MAX_DETAIL_LENGTH = 30;
 
+export const isTargetName = (text: string): boolean => /^[a-z0-9][a-z0-9._-]{0,62}$/.test(text);
+
 const slug = (text: string): string =>
   text
     .toLowerCase()
@@ -29,5 +31,17 @@ export const suggestedName = (
     const end = number === 1 ? detail : `${detail}-${number}`;
     const name = `${slug(`${kind}-${address}`).slice(0, MAX_LENGTH - end.length)}${end}`;
     if (!isCheck(kind) || !taken.includes(name)) return name;
+  }
+};
+
+/** A name that is made of a title and isn't taken; null: the title has words that a name can't contain, or none. */
+export const nameFromTitle = (title: string, taken: readonly string[]): string | null => {
+  const plain = title.normalize('NFKD').replace(/\p{M}/gu, '');
+  const base = slug(plain).replace(/^[-._]+/, '');
+  if (base === '' || /[^\P{L}A-Za-z]/u.test(plain)) return null;
+  for (let number = 1; ; number += 1) {
+    const end = number === 1 ? '' : `-${number}`;
+    const name = `${base.slice(0, MAX_LENGTH - end.length)}${end}`;
+    if (!taken.includes(name)) return name;
   }
 };

@@ -1,6 +1,6 @@
 import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
+import { textDto } from '#lib/http/dto.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
-import { renderText } from '#lib/messages/render.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import { isPlanned } from '#lib/model/clusters/shown.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -19,8 +19,8 @@ import type { Item, Summary } from '../report.ts';
 export type OwnSummary = (ageOf: (since: Ms) => Ms) => Summary;
 
 const translated = (...texts: readonly Text[]): Item['text'] => ({
-  en: shortened(texts.map((text) => renderText(text, 'en')).join(' ')),
-  zh: shortened(texts.map((text) => renderText(text, 'zh')).join('')),
+  en: shortened(texts.map((text) => textDto(text, 'en').text).join(' ')),
+  zh: shortened(texts.map((text) => textDto(text, 'zh').text).join('')),
 });
 
 /** Titles have no durations, so they stay the same while nothing happens. Causes may, apart from maintenance. */
@@ -84,7 +84,7 @@ export const readOwnSummary = async (): Promise<OwnSummary | null> => {
     counts,
     clusters: clusters.map((cluster) => ({
       id: shortened(cluster.id),
-      name: shortened(cluster.name),
+      name: shortened(cluster.title ?? cluster.name),
       level: cluster.verdict.level,
       ...(isPlanned(cluster.verdict) && { isPlanned: true }),
       text: textOf(cluster),

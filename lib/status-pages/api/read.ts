@@ -6,6 +6,7 @@ import { maintenanceOf } from '#lib/embeds/api/panels.ts';
 import { within } from '#lib/http/prompt.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';
+import { publicName } from '#lib/model/clusters/public-name.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { readClusters, readStatus } from '#lib/status/read.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
@@ -74,5 +75,13 @@ const orElse = <T>(read: Promise<T>, fallback: T): Promise<T> =>
 export const readPublicStatus = async (page: StatusPage): Promise<PublicStatus> => {
   const states = await orElse(readStates(), new Map());
   const history = await orElse(readHistory(page, states), { to: 0, lanes: [] });
-  return publicStatus(page, live().statusPages.notices(), { at: Date.now(), states, history });
+  const components = page.components.map((each) => ({
+    ...each,
+    name: publicName(each, live().naming().titles),
+  }));
+  return publicStatus({ ...page, components }, live().statusPages.notices(), {
+    at: Date.now(),
+    states,
+    history,
+  });
 };

@@ -20,7 +20,14 @@ export const PageDraftSchema = z.object({
   days: z.int().min(1).max(90).default(14),
   /** Clusters and checks by their id, each with the name that the public sees. */
   components: z
-    .array(z.object({ cluster: z.string().max(500), name: line }))
+    .array(
+      z.object({
+        cluster: z.string().max(500),
+        name: line,
+        /** Whether its title replaces the name while it has one. Absent: only if the name is its id. */
+        followsTitle: z.boolean().optional(),
+      }),
+    )
     .min(1, 'choose at least one cluster or check')
     .max(100)
     .refine((all) => areDistinct(all.map(({ cluster }) => cluster)), 'list each cluster or check once')

@@ -44,7 +44,7 @@ export const targetRoutes = [
     handle: ({ body }) => probeAddress(body.url, body.credentials),
   }),
   route('put /api/targets/{target}', {
-    summary: 'Change, rename, pause or resume a target that was added without a file',
+    summary: 'Change, pause or resume a target that was added without a file',
     body: TargetEditSchema,
     answer: AddedTargetsSchema.shape.targets.element,
     handle: ({ params, body }) => editTarget(params.target, body),

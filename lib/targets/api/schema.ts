@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { instant } from '#lib/http/schema.ts';
+import { instant, TitleSchema } from '#lib/http/schema.ts';
 import { parseHostPort } from '#lib/model/targets/host-port.ts';
 import { NO_ICMP } from '#lib/model/targets/target-kinds.ts';
 
@@ -75,8 +75,12 @@ export const WatchRequestSchema = z.object({
     }),
   scheme: z.enum(['http', 'https']).default('http'),
   path: z.string().startsWith('/').max(2000).default('/'),
-  /** ID of the cluster or job that it belongs to. */
-  name: z.string().regex(/^[a-z0-9][a-z0-9._-]{0,62}$/),
+  /** ID of the cluster or job that it belongs to. Rules, embeds and history refer to it, so change `title` instead. */
+  name: z
+    .string()
+    .regex(/^[a-z0-9][a-z0-9._-]{0,62}$/, 'use 1–63 of a–z 0–9 . _ - and put any other text in title'),
+  /** What people see instead of the name; empty: none. */
+  title: TitleSchema.or(z.literal('')).optional(),
   /** Never returned. Certificates and the key are PEM texts. */
   credentials: enteredCredentials.optional(),
   ...checkSettings.shape,
@@ -104,6 +108,7 @@ export const TargetEditSchema = WatchRequestSchema.omit({ kind: true })
     isPaused: z.boolean(),
   })
   .partial();
+export type TargetEditDto = z.infer<typeof TargetEditSchema>;
 
 export const AddedTargetsSchema = z.object({
   targets: z.array(

@@ -3,19 +3,26 @@ import 'server-only';
 import { NO_FILE } from '#lib/config/reading.ts';
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { eventsIn } from '#lib/events/api/read-events.ts';
-import { iso } from '#lib/http/dto.ts';
+import { currentTitles, iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { titleIn } from '#lib/model/titles.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
-import type { AddedTarget, TargetEdit } from '../added-target.ts';
+import type { AddedTarget } from '../added-target.ts';
 import type { AddressReport } from '../address-report.ts';
 import type { Credentials } from '../credentials.ts';
 import { removedTargetAt } from '../past-added-targets.ts';
-import type { AddedTargetsDto, AddressReportDto, ConfigCheckDto, WatchRequestDto } from './schema.ts';
+import type {
+  AddedTargetsDto,
+  AddressReportDto,
+  ConfigCheckDto,
+  TargetEditDto,
+  WatchRequestDto,
+} from './schema.ts';
 import { live } from './services.ts';
 import type { TargetServices } from './services.ts';
 
@@ -85,6 +92,7 @@ const addedTargetDto = ({
   ...target
 }: ShownAddedTarget): AddedTargetDto => ({
   ...target,
+  title: titleIn(currentTitles(), 'cluster', target.name),
   isPaused,
   ...(observers === undefined ? {} : { observers: [...observers] }),
   ...(dependsOn === undefined ? {} : { dependsOn: [...dependsOn] }),
@@ -142,7 +150,7 @@ export const removeTarget = async (id: string): Promise<undefined> => {
     throw new Problem('not-found', `no target added here has the id "${id}"`);
 };
 
-export const editTarget = async (id: string, edit: TargetEdit): Promise<AddedTargetDto> => {
+export const editTarget = async (id: string, edit: TargetEditDto): Promise<AddedTargetDto> => {
   const target = await live().targets.edit(id, edit);
   if (target === null) throw new Problem('not-found', `no target added here has the id "${id}"`);
   return addedTargetDto(target);

@@ -5,6 +5,7 @@ import { localeOf } from '#lib/messages/lang.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
+import type { Text } from '#lib/model/text.ts';
 
 import { turningPoints } from './turning-points.ts';
 
@@ -32,7 +33,7 @@ export const incidentMarkdown = (
   const { id, since, endedAt, notifiedAt, acknowledgedAt, owner, summary, impacts } = incident;
   const began = new Date(since);
   const translate = translatorFor(began);
-  const write: Translate = (text) => escaped(translate(text));
+  const write = (text: Text): string => escaped(translate(text));
   const between = lang === 'zh' ? '' : ' ';
   const word = <K extends MessageCode>(code: K, ...[params]: ParamsOf<K>): string =>
     write({ code, params: params ?? {} });
@@ -53,7 +54,7 @@ export const incidentMarkdown = (
     ['incidents.recovered-at', endedAt === null || incident.isUnmonitored ? null : day(endedAt)],
     ['incidents.lasted', span(until - began.getTime())],
     ['incidents.owner', owner === null ? word('incidents.no-owner') : escaped(owner)],
-    ...impacts.flatMap(({ name, leaderlessMs, lostMs, partlyLostMs, atRiskMs, degradedMs }) => {
+    ...impacts.flatMap(({ cluster, leaderlessMs, lostMs, partlyLostMs, atRiskMs, degradedMs }) => {
       const lasted = (
         [
           ['incidents.leaderless', leaderlessMs],
@@ -63,7 +64,9 @@ export const incidentMarkdown = (
           ['incidents.degraded', degradedMs],
         ] as const
       ).flatMap(([code, ms]) => (ms > 0 ? [`${word(code)} ${writeSpan(ms, lang)}`] : []));
-      return lasted.length === 0 ? [] : [['ui.cluster', `${escaped(name)}: ${lasted.join(', ')}`] as const];
+      return lasted.length === 0
+        ? []
+        : [['ui.cluster', `${word('incidents.of-cluster', { cluster })}: ${lasted.join(', ')}`] as const];
     }),
   ];
   const lines = turningPoints(incident).map(({ at, text, more, event }) => {

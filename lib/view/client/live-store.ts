@@ -9,6 +9,8 @@ import type { EventDto } from '#lib/events/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
+import { NO_NAMING } from '#lib/model/titles.ts';
+import type { Naming } from '#lib/model/titles.ts';
 
 import { syncClock } from './server-clock.ts';
 
@@ -24,6 +26,8 @@ export interface Snapshot {
   /** How many times the stream has started. Events from before the latest start may be missing in `events`. */
   readonly beginnings: number;
   readonly status: StatusDto | null;
+  /** The current one, also at a past time. */
+  readonly naming: Naming;
   readonly clusters: readonly ClusterRowDto[];
   readonly nodes: ReadonlyMap<string, NodeRowDto>;
   /** Newest first. */
@@ -39,6 +43,7 @@ export const emptySnapshot: Snapshot = {
   rejected: false,
   beginnings: 0,
   status: null,
+  naming: NO_NAMING,
   clusters: [],
   nodes: new Map(),
   events: [],
@@ -67,6 +72,7 @@ export const applySnapshot = (before: Snapshot, frame: StreamSnapshot, receivedA
   rejected: false,
   beginnings: before.beginnings + 1,
   status: frame.status,
+  naming: frame.naming,
   clusters: frame.clusters,
   nodes: new Map(frame.nodes.map((node) => [node.id, node])),
 });
@@ -99,6 +105,7 @@ export const applyDelta = (before: Snapshot, frame: StreamDelta, receivedAt: num
     receivedAt,
     connected: true,
     status: frame.status ?? before.status,
+    naming: frame.naming ?? before.naming,
     clusters:
       frame.clusters === undefined && frame.removedClusters === undefined
         ? before.clusters

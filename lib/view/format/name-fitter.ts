@@ -1,4 +1,4 @@
-import { shortNames } from './short-names.ts';
+import { shortNames } from '#lib/model/strings/short-names.ts';
 
 const LENGTHS = [32, 24, 20, 16, 14, 12, 10, 9, 8, 7, 6, 5, 4, 3];
 

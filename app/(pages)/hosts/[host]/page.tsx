@@ -1,12 +1,12 @@
 import type { Metadata } from 'next';
 
 import { HostPage } from '#components/hosts/host-page.tsx';
-import { isolated } from '#lib/messages/visible.ts';
+import { readPageTitle } from '#lib/pages/page.ts';
 
 type Props = PageProps<'/hosts/[host]'>;
 
 export const generateMetadata = async ({ params }: Props): Promise<Metadata> => ({
-  title: isolated((await params).host),
+  title: await readPageTitle('host', (await params).host),
 });
 
 export default async function HostRoute({ params }: Props) {

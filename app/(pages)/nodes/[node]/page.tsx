@@ -2,14 +2,13 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 
 import { NodePage } from '#components/node/node-page.tsx';
-import { isKnownNode } from '#lib/pages/page.ts';
-import { isolated } from '#lib/messages/visible.ts';
+import { isKnownNode, readPageTitle } from '#lib/pages/page.ts';
 
 type Props = PageProps<'/nodes/[node]'>;
 
 /** Next passes decoded route params to `generateMetadata`, but encoded ones to the page. */
 export const generateMetadata = async ({ params }: Props): Promise<Metadata> => ({
-  title: isolated((await params).node),
+  title: await readPageTitle('node', (await params).node),
 });
 
 export default async function NodeRoute({ params, searchParams }: Props) {

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { LRUCache } from 'lru-cache';
 
+import type { Named } from '#lib/alerting/alert-titles.ts';
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
 import type { Duty } from '#lib/alerting/duty.ts';
@@ -53,6 +54,8 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly sender: NotificationSender;
   readonly links: ResponseLinks;
   readonly duty?: Duty | undefined;
+  /** Absent: nothing has a title. */
+  readonly named?: () => Named;
   readonly canary: Pick<Canary, 'route' | 'receiver'>;
   /** The ids of the active silences of an alert. */
   readonly silencedBy: (alert: Matched, at: Ms) => readonly string[];
@@ -461,6 +464,7 @@ export class Notifications {
       outboxRow(
         { ...notification, alerts: notification.alerts.map(freshenBy(this.#options.current)) },
         this.#routing,
+        this.#options.named?.(),
         this.#joins.summaryOf(notification),
       ),
     );

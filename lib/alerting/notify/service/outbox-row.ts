@@ -1,9 +1,14 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
+import { titleAnnotations } from '#lib/alerting/alert-titles.ts';
+import type { Named } from '#lib/alerting/alert-titles.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
 import type { Summary } from '#lib/events/projection.ts';
 import { inEnglish } from '#lib/messages/english.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import type { Text } from '#lib/model/text.ts';
+import { namesBy, NO_NAMING } from '#lib/model/titles.ts';
+import type { NameOf } from '#lib/model/titles.ts';
 import type { OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Notification } from '../alert-group.ts';
@@ -30,15 +35,28 @@ export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
 
 /** The alerts of an incident share its summary. */
-const withSummary = (message: WebhookPayload, summary: Summary | undefined): WebhookPayload => {
+const withSummary = (
+  message: WebhookPayload,
+  summary: Summary | undefined,
+  nameOf: NameOf,
+): WebhookPayload => {
   if (summary === undefined || message.status !== 'firing') return message;
-  const title = inEnglish(summary.title);
+  const render = (text: Text): string => inEnglish(text, nameOf);
+  const title = render(summary.title);
   const affected = summary.subjects
-    .flatMap(({ kind, name }) => (kind === 'cluster' || kind === 'service' ? name : []))
+    .flatMap(({ kind, name }) => (kind === 'cluster' || kind === 'service' ? nameOf(kind, name) : []))
     .join(', ');
-  const own = { incident_title: title, affected, ...summaryAnnotations(summary, inEnglish) };
+  const own = { incident_title: title, affected, ...summaryAnnotations(summary, render) };
   return { ...message, commonAnnotations: { summary: title, ...message.commonAnnotations, ...own } };
 };
+
+const withTitles = (notification: Notification, named: Named): Notification => ({
+  ...notification,
+  alerts: notification.alerts.map((alert) => ({
+    ...alert,
+    annotations: { ...titleAnnotations(alert.labels, named), ...alert.annotations },
+  })),
+});
 
 /** Copies the result, because zlib returns a view of a larger buffer. */
 const compress = (payload: object): Uint8Array => Uint8Array.from(zstdCompressSync(JSON.stringify(payload)));
@@ -51,6 +69,7 @@ const compress = (payload: object): Uint8Array => Uint8Array.from(zstdCompressSy
 export const outboxRow = (
   notification: Notification,
   { receivers, externalUrl }: Pick<Routing, 'receivers' | 'externalUrl'>,
+  named: Named = { naming: NO_NAMING, nodes: new Map() },
   summary?: Summary,
 ): OutboxRow[] => {
   const { group, alerts, at, key } = notification;
@@ -65,8 +84,9 @@ export const outboxRow = (
       groupId: group.id,
       payload: compress({
         ...withSummary(
-          webhookPayload(notification, receiver.name, externalUrl, integration.maxAlerts),
+          webhookPayload(withTitles(notification, named), receiver.name, externalUrl, integration.maxAlerts),
           summary,
+          namesBy(named.naming.titles),
         ),
         integration: group.integration,
         dedupKey: group.dedupKey,

@@ -3,14 +3,18 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 
 import { live } from '#lib/alerting/api/services.ts';
+import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
+import type { State } from '#lib/detection/api/state.ts';
 import { textDto } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { message } from '#lib/messages/message.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
 import type { Text } from '#lib/model/text.ts';
+import { checkIn } from '#lib/model/titles.ts';
 import { live as liveQueries } from '#lib/query/api/services.ts';
 import { byJaroWinkler } from '#lib/query/service/search-scores.ts';
 
-import { missingSeries } from '../missing-series.ts';
+import { clustersNamedIn, missingSeries } from '../missing-series.ts';
 import type { SeriesIndex } from '../missing-series.ts';
 import type { RuleWarningsDto } from './schema.ts';
 
@@ -47,15 +51,30 @@ export const missingSeriesOf = (expr: string, source: QuerySource = 'local'): Pr
 /** All readers of the list share the work. */
 const recent = new LRUCache<string, Promise<Text[]>>({ max: 20_000, ttl: 30_000 });
 
+const unmonitoredIn = (expr: string, monitored: State['clusters']): Text[] =>
+  clustersNamedIn(expr)
+    .filter((cluster) => cluster !== '' && !monitored.has(cluster))
+    .map((cluster) =>
+      message('rule.unmonitored', {
+        cluster,
+        state: checkIn(live().naming(), cluster) === undefined ? 'gone' : 'paused',
+      }),
+    );
+
 /** The rules of users that lack their series, and overrides that can't act. */
 export const readRuleWarnings = async (lang: Lang): Promise<RuleWarningsDto> => {
   const found = await live().rules.overrideWarnings();
+  const { clusters } = await nodeSnapshot(live(), null).state();
   for (const { source, querySource, rules } of (await live().rules.list()).groups)
     for (const { rule, alerts } of source === 'ui' || source === 'file' ? rules : []) {
       if (!rule.enabled || alerts.length > 0) continue;
       const key = `${querySource} ${rule.expr}`;
       if (!recent.has(key)) recent.set(key, missingSeriesOf(rule.expr, querySource));
-      const warnings = (await recent.get(key)) ?? [];
+      const gone = source === 'ui' && querySource !== 'remote' ? unmonitoredIn(rule.expr, clusters) : [];
+      const missing = (await recent.get(key)) ?? [];
+      // A cluster that never had series is probably mistyped, and gets a suggestion.
+      const warnings =
+        gone.length === 0 || missing.some(({ code }) => code === 'rule.no-series') ? missing : gone;
       if (warnings.length > 0) found.push({ id: rule.id, warnings });
     }
   return {

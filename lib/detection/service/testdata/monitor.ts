@@ -19,6 +19,7 @@ import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { runSync } from '#lib/model/task.ts';
+import { NO_NAMING } from '#lib/model/titles.ts';
 import { createQueryRunner } from '#lib/query/service/query-runner.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createScheduler } from '#lib/runtime/scheduler.ts';
@@ -89,6 +90,7 @@ const objects = await openObjects(folder);
     commitSamples: async () => assert.ok(store.writesSamples),
   });
   const alerting = createAlerting({
+    naming: () => NO_NAMING,
 remote: () => { throw new Error('this monitor has no metrics store'); },
     clock,
     random: () => 0,

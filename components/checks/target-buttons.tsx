@@ -1,0 +1,63 @@
+import dynamic from 'next/dynamic';
+import { usePathname, useRouter } from 'next/navigation';
+
+import { useIsReadOnly } from '#components/accounts/rights.tsx';
+import { Button } from '#components/marks/button.tsx';
+import { DialogButton } from '#components/shell/dialog.tsx';
+import { showFailure } from '#components/shell/failure.tsx';
+import { checkHref } from '#components/shell/hrefs.ts';
+import { useHref } from '#components/shell/link.tsx';
+import { useRead } from '#components/shell/read.ts';
+import { TitleButton } from '#components/titles/title-button.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { isCheck } from '#lib/model/targets/target-kinds.ts';
+import { address } from '#lib/view/api.ts';
+import { request } from '#lib/view/client/http.ts';
+
+const EditTarget = dynamic(async () => (await import('#components/settings/edit-target.tsx')).EditTarget, {
+  loading: () => <div className="skeleton h-56" />,
+});
+
+/** Edits a cluster or check that was added in the UI, and pauses a check. Of any other, only the title can be changed here. */
+export const TargetButtons = ({ id }: { id: string }) => {
+  const t = useTranslations();
+  const router = useRouter();
+  const href = useHref();
+  const path = usePathname();
+  const nameOf = useNameOf();
+  const isReadOnly = useIsReadOnly();
+  const { data, error, refresh } = useRead(isReadOnly ? null : address('/api/targets'));
+  if (isReadOnly || (data ?? error) === undefined) return null;
+  const [target, second] = data?.targets.filter(({ name }) => name === id) ?? [];
+  if (target === undefined || second !== undefined) return <TitleButton kind="cluster" id={id} />;
+  const changed = (): void => {
+    refresh();
+    // The page of its node ends with a pause or a new address.
+    if (isCheck(target.kind) && path !== checkHref(id)) router.replace(href(checkHref(id)));
+  };
+  const pause = (isPaused: boolean): void =>
+    void request('put /api/targets/{target}', { target: target.id, body: { isPaused } }).then(
+      changed,
+      showFailure,
+    );
+  return (
+    <>
+      <DialogButton label={t('ui.watch.edit')} title={nameOf('cluster', id)} shape="drawer">
+        {(close) => (
+          <EditTarget
+            target={target}
+            onSaved={() => {
+              close();
+              changed();
+            }}
+          />
+        )}
+      </DialogButton>
+      {isCheck(target.kind) && (
+        <Button onClick={() => pause(!target.isPaused)}>
+          {t(target.isPaused ? 'ui.watch.resume' : 'ui.watch.pause')}
+        </Button>
+      )}
+    </>
+  );
+};

@@ -1,0 +1,25 @@
+import { partsOfList } from '#lib/messages/named.ts';
+import { titleIn, titleKey } from '#lib/model/titles.ts';
+import type { Titles } from '#lib/model/titles.ts';
+
+import type { EmbedDto } from './schema.ts';
+
+const textsIn = (value: unknown): string[] => {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+};
+
+/** The titles of what a panel names anyway. Its readers must not learn what else there is. */
+export const titlesOfPanel = (data: EmbedDto, all: Titles): Titles => {
+  // A chart's labels are the user's own, and services have no titles.
+  const texts = data.panel === 'chart' || data.panel === 'services' ? [] : textsIn(data);
+  const ids = new Set([...new Set(texts)].flatMap(partsOfList).map((id) => id.replace(/^host /, '')));
+  const named = (kind: keyof Titles): Record<string, string> =>
+    Object.fromEntries(
+      [...ids].flatMap((id) => {
+        const title = titleIn(all, kind, id);
+        return title === undefined ? [] : [[titleKey(kind, id), title]];
+      }),
+    );
+  return { cluster: named('cluster'), node: named('node'), host: named('host') };
+};

@@ -1,0 +1,12 @@
+/**
+ * A member's name without that of its cluster, for places that show the cluster anyway: `node-3` for `orders-node-3`.
+ * A mere number or letter keeps the word before it, so `kv-1` stays as it is.
+ * @param members a name stays whole if it would become that of one of them
+ */
+export const memberName = (cluster: string, node: string, members: ReadonlySet<string>): string => {
+  const rest = node.startsWith(cluster) ? /^[-_.](.+)$/.exec(node.slice(cluster.length))?.[1] : undefined;
+  if (rest === undefined) return node;
+  const isTelling = /\p{L}{2}/u.test(rest) || rest.includes(':');
+  const name = isTelling ? rest : node.slice(cluster.search(/[^-_.]*$/));
+  return members.has(name) ? node : name;
+};

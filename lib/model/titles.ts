@@ -1,0 +1,51 @@
+/** What can have a title. Checks and other jobs count as clusters, with which they share their ids. */
+export const TITLED_KINDS = ['cluster', 'host'] as const;
+export type TitledKind = (typeof TITLED_KINDS)[number];
+
+export const MAX_TITLE_LENGTH = 100;
+
+/** What people see instead of an id, by kind and id. Hosts are in lower case. The node of a check is named after it. */
+export type Titles = Readonly<Record<TitledKind | 'node', Readonly<Record<string, string>>>>;
+
+/** A check of one address. */
+export interface Check {
+  /** Null while it is paused. */
+  readonly node: string | null;
+  /** With a masked query. Null: its node pushes heartbeats, or is only scraped. */
+  readonly url: string | null;
+}
+
+/** How everything that is monitored is shown. */
+export interface Naming {
+  readonly titles: Titles;
+  /** By their ids. */
+  readonly checks: Readonly<Record<string, Check>>;
+}
+
+export const NO_TITLES: Titles = { cluster: {}, node: {}, host: {} };
+export const NO_NAMING: Naming = { titles: NO_TITLES, checks: {} };
+
+/** Host names ignore case. */
+export const titleKey = (kind: keyof Titles, id: string): string => (kind === 'host' ? id.toLowerCase() : id);
+
+/** Undefined: it has none, and is shown by its id. */
+export const titleIn = (titles: Titles, kind: keyof Titles, id: string): string | undefined =>
+  Object.hasOwn(titles[kind], titleKey(kind, id)) ? titles[kind][titleKey(kind, id)] : undefined;
+
+export const checkIn = ({ checks }: Naming, id: string): Check | undefined =>
+  Object.hasOwn(checks, id) ? checks[id] : undefined;
+
+/** What an id in a sentence stands for. The `subject` of an alert is a node or a cluster. */
+export type NamedKind = keyof Titles | 'service' | 'subject';
+
+/** Returns the text that is shown for an id. */
+export type NameOf = (kind: NamedKind, id: string) => string;
+
+/** Shows titles, and the ids of what has none. */
+export const namesBy =
+  (titles: Titles): NameOf =>
+  (kind, id) => {
+    if (kind === 'service') return id;
+    if (kind !== 'subject') return titleIn(titles, kind, id) ?? id;
+    return titleIn(titles, 'node', id) ?? titleIn(titles, 'cluster', id) ?? id;
+  };

@@ -127,7 +127,7 @@ test('a check is added from the search, and keeps its page when it is paused or 
     await start(serve((_, response) => response.end())),
     await start(serve((_, response) => response.end())),
   ];
-  const product = await start(startProduct({ config: 'heartbeats: [{ name: batch, push: {} }]' }));
+  const product = await start(startProduct());
   await openPage(page, `${product.url}/alerts`);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('add check');
@@ -147,6 +147,7 @@ test('a check is added from the search, and keeps its page when it is paused or 
   await expectSound(page, 'paused');
 
   await openPage(page, product.url);
+  await expect(page.getByTestId('checks')).toContainText('paused');
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Search and commands' }).fill('首页');
   await page.getByRole('group', { name: 'Checks' }).getByRole('option', { name: TITLE }).click();

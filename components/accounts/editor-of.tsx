@@ -1,9 +1,10 @@
 import { useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 
 interface Props {
   /** The IDs of clusters. */
@@ -30,7 +31,7 @@ const Clusters = ({ value, onChange }: Props) => {
                 setChosen(ids.filter((each) => (each === id ? target.checked : chosen.includes(each))))
               }
             />
-            {id}
+            <Name kind="cluster" id={id} />
           </label>
         ))}
       </div>
@@ -44,8 +45,10 @@ const Clusters = ({ value, onChange }: Props) => {
 /** Shows the clusters that a viewer or a token may change, and opens a dialog to choose them. */
 export const EditorOfButton = ({ label, value, onChange }: Props & { label: string }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   const [isOpen, setOpen] = useState(false);
-  const text = value.length === 0 ? t('accounts.editor-of-none') : value.join(', ');
+  const text =
+    value.length === 0 ? t('accounts.editor-of-none') : value.map((id) => nameOf('cluster', id)).join(', ');
   return (
     <>
       <Button aria-label={`${label}: ${text}`} aria-haspopup="dialog" onClick={() => setOpen(true)}>

@@ -67,7 +67,7 @@ const NewToken = ({ onCreated }: { onCreated: (token: string) => void }) => {
             <option value="">{t('ui.all-clusters')}</option>
             {clusters.map((each) => (
               <option key={each.id} value={each.id}>
-                {each.name}
+                {each.title ?? each.name}
               </option>
             ))}
           </select>

@@ -6,9 +6,10 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, showFailure } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useClock } from '#components/shell/use-now.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { SnippetsDto } from '#lib/embeds/api/schema.ts';
+import type { NameOf } from '#lib/model/titles.ts';
 import { request } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
@@ -19,7 +20,8 @@ type Snippet = SnippetsDto['embeds'][number];
 const REFRESH_MS = 10_000;
 
 /** What a panel shows; empty if it shows everything. */
-const subjectOf = ({ node, cluster, query }: Snippet): string => node ?? cluster ?? query ?? '';
+const subjectOf = ({ node, cluster, query }: Snippet, nameOf: NameOf): string =>
+  query ?? nameOf('subject', node ?? cluster ?? '');
 
 const Confirm = ({
   snippet,
@@ -31,6 +33,7 @@ const Confirm = ({
   onRevoke: () => void;
 }) => {
   const t = useTranslations();
+  const nameOf = useNameOf();
   return (
     <Overlay
       open
@@ -40,7 +43,7 @@ const Confirm = ({
       shape="pop"
     >
       <p className="mb-4 font-mono text-12 wrap-anywhere">
-        {snippet.id}… {subjectOf(snippet)}
+        {snippet.id}… {subjectOf(snippet, nameOf)}
       </p>
       <div className="flex justify-end gap-2">
         <Button onClick={onClose}>{t('embed.cancel')}</Button>
@@ -56,6 +59,7 @@ const Confirm = ({
 export const SnippetList = () => {
   const lang = useLang();
   const t = useTranslations();
+  const nameOf = useNameOf();
   const now = useClock();
   const { data, error, mutate } = useJson(address('/api/embeds'), { refreshInterval: REFRESH_MS });
   const mayEmbed = useMayEmbed();
@@ -94,7 +98,7 @@ export const SnippetList = () => {
       >
         {snippets.map((snippet) => {
           const { id, panel, query, range, at, createdAt, expiresAt, isExpired, lastUsedAt } = snippet;
-          const subject = subjectOf(snippet);
+          const subject = subjectOf(snippet, nameOf);
           return (
             <tr key={id} data-snippet={id}>
               <td className="wrap">

@@ -1,4 +1,5 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { Name } from '#components/marks/short-name.tsx';
 import { StateMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
@@ -29,7 +30,7 @@ export const NodeThen = ({ node, at }: { node: string; at: string }) => {
           <b>{node}</b>
         ) : (
           <Link href={`${nodeHref(node)}?at=${encodeURIComponent(at)}`} className="font-strong">
-            {data.name}
+            {data.title ?? data.name}
           </Link>
         )}
         {error instanceof ApiError && error.status === 404 && (
@@ -41,7 +42,7 @@ export const NodeThen = ({ node, at }: { node: string; at: string }) => {
             <span className="text-ink-2">φ {phiText(data.suspicion.phi)}</span>
             {data.clusters.map(({ id, role }) => (
               <span key={id} className="text-ink-2">
-                {id}, {t(`ui.role.${role}`)}
+                <Name kind="cluster" id={id} />, {t(`ui.role.${role}`)}
               </span>
             ))}
             {term !== null && <span className="text-ink-2">{t('logs.term', { term: term.text })}</span>}

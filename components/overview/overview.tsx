@@ -178,7 +178,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
               <EmbedButton panel="overview" />
             </span>
           </div>
-          {clusters.length === 0 && <Nothing />}
+          {clusters.length + paused.length === 0 && <Nothing />}
           {table}
         </>
       )}

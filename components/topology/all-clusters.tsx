@@ -5,6 +5,7 @@ import { FleetGrid } from '#components/fleet-grid/fleet-grid.tsx';
 import { Verdict } from '#components/overview/verdict.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 
 import { ViewTabs } from './view-bar.tsx';
 
@@ -15,7 +16,7 @@ export const AllClusters = ({ hasServices }: { hasServices: boolean }) => {
   const t = useTranslations();
   const { clusters } = useSnapshot();
   const [search, setSearch] = useState('');
-  const found = clusters.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()));
+  const found = clusters.filter(({ name, title = '' }) => matchesAll(search, [name, title]));
   return (
     <>
       <Verdict clusters={clusters} services={undefined} />

@@ -60,7 +60,10 @@ const canaryDto = ({ at, deliveredAt, stuck }: CanaryStatus, now: Ms): StatusDto
 
 export const statusDto = (
   { at, isReady, monitor, data, troubles = [] }: Health,
-  engine: Pick<StatusServices, 'config' | 'threads' | 'demo' | 'isHub' | 'monitorName' | 'version'>,
+  engine: Pick<
+    StatusServices,
+    'config' | 'threads' | 'demo' | 'isHub' | 'monitorName' | 'naming' | 'version'
+  >,
   lang: Lang,
 ): StatusDto => {
   const config = engine.config();
@@ -94,7 +97,8 @@ export const statusDto = (
         : Math.max(config.retention.samplesMs, ...config.retention.thinnedMs),
     metricStore: config.metricStore,
     demo: engine.demo.describe() !== null,
-    configured: config.configured,
+    // The Overview lists paused checks, which the page of the first start doesn't.
+    configured: config.configured || Object.values(engine.naming().checks).some(({ node }) => node === null),
     isHub: engine.isHub(),
     embed: { allowedOrigins: [...config.allowedOrigins], externalUrl: config.externalUrl },
     version: engine.version,

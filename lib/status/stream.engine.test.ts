@@ -102,7 +102,7 @@ const about = (delta: StreamDelta | null): string[] | null =>
 
 test('while nothing changes, a page hears every two seconds that its data is current', async () => {
   const next = follow('overview', 'quiet');
-  assert.deepEqual(about(await next(0)), ['nodes', 'clusters', 'status']);
+  assert.deepEqual(about(await next(0)), ['nodes', 'clusters', 'naming', 'status']);
   assert.equal(await next(1000), null);
   assert.equal(await next(999), null);
   assert.deepEqual(await next(1), { at: new Date(initial.at + 2000).toISOString() });

@@ -24,8 +24,8 @@ const configWith = (matchers: string, inhibition = '') =>
   configOf(`
 global: { external_labels: { region: eu } }
 heartbeats:
-  - { name: a, static_configs: [{ targets: ["a:1"], labels: { node: one } }, { targets: [shared] }] }
-  - { name: b, static_configs: [{ targets: [two, shared] }] }
+  - { name: a, push: {}, static_configs: [{ targets: ["a:1"], labels: { node: one } }, { targets: [shared] }] }
+  - { name: b, push: {}, static_configs: [{ targets: [two, shared] }] }
 notify:
   route: { receiver: rest, group_by: [cluster], group_wait: 0s, group_interval: 1s, routes: [{ receiver: team, matchers: ['${matchers}'] }] }
   inhibit_rules: [${inhibition}]

@@ -16,7 +16,7 @@ test('when the limit of live streams is reached, a page says that it has no live
     Array.from({ length: MAX_STREAMS }, () =>
       eventually('there is room for a stream', async () => {
         const response = await openStream();
-        return response.ok && response.body;
+        return response.ok && response;
       }),
     ),
   );
@@ -25,7 +25,7 @@ test('when the limit of live streams is reached, a page says that it has no live
   await page.clock.install();
   await openPage(page, sample.url);
   await expect(page.getByTestId('snapshot-age')).toHaveText(/^no live updates since .*, trying again$/);
-  await Promise.all(streams.map((stream) => stream.cancel()));
+  await Promise.all(streams.map(async ({ body }) => body?.cancel()));
   await page.clock.runFor(10_000); // until it tries again
   await expect(page.getByTestId('snapshot-age')).toHaveText(/ ago$/);
 });

@@ -159,7 +159,7 @@ test('a health endpoint behind a token is added in at most six actions', async (
 
 test('a check is renamed, gets a header and conditions, is paused, and comes back after its removal', async () => {
   await edit(shop, async () => {
-    await field('ID').fill('shop');
+    await field('Title').fill('shop');
     await page.getByLabel('Interval (s)').fill('2');
     await field('Zone').fill('east');
     await page.getByText('Method and conditions').click();
@@ -171,15 +171,15 @@ test('a check is renamed, gets a header and conditions, is paused, and comes bac
     await page.getByText('HTTP headers').click();
     await page.getByLabel('One header per line').fill(`X-Key: ${SECRET}-key`);
   });
-  await expectLevels('heartbeat');
+  await expectLevels('heartbeat', 'healthy');
   await rowOf(shop).getByRole('button', { name: 'Pause' }).click();
-  await expectLevels('shop');
+  await expectLevels('heartbeat');
   await button('Resume').click();
-  await expectLevels('shop', 'healthy');
+  await expectLevels('heartbeat', 'healthy');
   await button(`Remove ${shop.address} from shop`).click();
-  await expectLevels('shop');
+  await expectLevels('heartbeat');
   await button('Undo').click();
-  await expectLevels('shop', 'healthy');
+  await expectLevels('heartbeat', 'healthy');
   expect(await product.get(`/api/nodes/${shop.address}`)).toMatchObject({ labels: { zone: 'east' } });
   await expect(page.getByRole('row', { name: /^up .* shop / })).toContainText(/health\s*2(\.0)?\ss/);
   shopStatus = 'DOWN';

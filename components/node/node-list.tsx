@@ -98,8 +98,8 @@ export const NodeList = () => {
               <Link href={nodeHref(node.id)} prefetch={false} className="font-strong">
                 {node.title ?? node.name}
               </Link>
-              {checks.get(node.id)?.url != null && (
-                <span className="note ml-2 wrap-anywhere">{checks.get(node.id)?.url}</span>
+              {checks.has(node.id) && (
+                <span className="note ml-2 wrap-anywhere">{checks.get(node.id)?.url ?? node.name}</span>
               )}
               <Flags flags={node.flags} />
             </td>

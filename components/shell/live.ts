@@ -59,6 +59,7 @@ const usePast = (at: string | null, lang: Lang): Snapshot => {
 /** The server's data when it rendered the page, shown until the first frame of the stream. */
 export interface FirstSnapshot {
   readonly status: StatusDto;
+  /** Empty if `clusters` is null. */
   readonly naming: Naming;
   /** Null: there are too many, or they could not be read. */
   readonly clusters: ClustersDto | null;
@@ -78,9 +79,16 @@ export const useRecorded = (): { readonly since: Ms; readonly openedAt: Ms } => 
 const STREAM_WAIT_MS = 5000;
 
 /** For a page that came without clusters, in case its stream is refused or a proxy holds it back. */
-const readWithoutStream = async ([, lang]: readonly [string, Lang]): Promise<ClustersDto | null> => {
+const readWithoutStream = async ([, lang]: readonly [string, Lang]): Promise<
+  (ClustersDto & { naming: Naming }) | null
+> => {
   await new Promise((resolve) => setTimeout(resolve, STREAM_WAIT_MS));
-  return latest().at === null ? getJson(address('/api/clusters', { lang })) : null;
+  if (latest().at !== null) return null;
+  const [clusters, naming] = await Promise.all([
+    getJson(address('/api/clusters', { lang })),
+    getJson(address('/api/titles')),
+  ]);
+  return { ...clusters, naming };
 };
 
 /**
@@ -102,7 +110,7 @@ export const useSnapshot = (): Snapshot => {
     rejected: live.rejected,
     at,
     status: first.status,
-    naming: first.naming,
+    naming: read?.naming ?? first.naming,
     clusters,
   };
 };

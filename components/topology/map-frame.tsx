@@ -61,12 +61,15 @@ export const useCaption = ({ quorum, verdict }: ClusterDto): ((heading: Heading)
 export const MapFrame = ({
   frame,
   caption,
+  shortTitle,
   hasNote,
   onPlace,
   children,
 }: {
   frame: Layout['frames'][number];
   caption: Caption | null;
+  /** The title of the caption, shortened to fit. */
+  shortTitle: string | undefined;
   hasNote: boolean;
   onPlace: ((kind: PlaceKind, name: string) => void) | undefined;
   children: React.ReactNode;
@@ -92,10 +95,18 @@ export const MapFrame = ({
           <p className={`flex items-center gap-1.5 text-12 font-head ${side?.ink ?? ''}`}>
             {side !== undefined && <Glyph name={side.glyph} />}
             {onPlace === undefined || place === undefined ? (
-              <span className="truncate">{caption.title}</span>
+              <span className="truncate" data-name={caption.title}>
+                {shortTitle ?? caption.title}
+              </span>
             ) : (
-              <button type="button" className="truncate underline" onClick={() => onPlace(...place)}>
-                {caption.title}
+              <button
+                type="button"
+                className="truncate underline"
+                aria-label={caption.title}
+                data-name={caption.title}
+                onClick={() => onPlace(...place)}
+              >
+                {shortTitle ?? caption.title}
               </button>
             )}
           </p>

@@ -31,6 +31,8 @@ interface MapProps {
   readonly onPlace?: ((kind: PlaceKind, name: string) => void) | undefined;
 }
 
+const CAPTION_CHAR_PX = 6.6;
+
 /** A generous width of a name's characters, in pixels. */
 const charWidthOf = (names: readonly string[]): number =>
   names.some((name) => /[A-Z]{3}/.test(name)) ? 9.5 : 8.4;
@@ -89,6 +91,10 @@ const Drawing = (props: MapProps & { width: number }) => {
   );
   const labelWidth = Math.min(...layout.nodes.map(({ label }) => label.width));
   const short = shortNames(names, Math.floor(labelWidth / charWidth));
+  const placeTitles = shortNames(
+    captions.flatMap((caption) => (caption?.place === undefined ? [] : caption.title)),
+    Math.floor(Math.min(...layout.frames.map(({ caption }) => caption.width)) / CAPTION_CHAR_PX),
+  );
   const members = new Map(cluster.members.map((member) => [member.node, member]));
   const hidden = members.size - shown.length;
 
@@ -112,6 +118,7 @@ const Drawing = (props: MapProps & { width: number }) => {
             key={i}
             frame={frame}
             caption={captions[i] ?? null}
+            shortTitle={placeTitles.get(captions[i]?.title ?? '')}
             hasNote={hasNotes}
             onPlace={props.onPlace}
           >

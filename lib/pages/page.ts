@@ -87,7 +87,7 @@ export const readFirst = cache(
         server().readStatus({ lang }),
         readFirstClusters(lang, MAX_FIRST_CLUSTERS),
       ]);
-      return { status, naming: await readNaming(), clusters };
+      return { status, naming: clusters === null ? NO_NAMING : await readNaming(), clusters };
     } catch {
       return null;
     }

@@ -80,7 +80,11 @@ const sectionsOf = (
     const isNews = nodes.includes(name) || segments.some(({ value }) => value === 'leader');
     return kind === 'role'
       ? {
-          name: memberName(subject.slice(0, subject.indexOf('/')), nameOf('node', name), ofMembers),
+          // Among several clusters, only its whole name says whose member it is.
+          name:
+            ids.size > 1
+              ? nameOf('node', name)
+              : memberName(subject.slice(0, subject.indexOf('/')), nameOf('node', name), ofMembers),
           isNews,
           segments: [...segments, ...of('state', name).filter(({ value }) => value === 'down')],
         }

@@ -17,7 +17,7 @@ import { clusterCause, clusterImpact, impactSentence, placeCauseOf } from './clu
 import { jobSummary, nodesText } from './job-summary.ts';
 import type { Cause } from './node-cause.ts';
 import { failedAt, placeCause, placeState, placesWhere } from './place-sentences.ts';
-import { concise, distinct, isSilent, subjectsOf } from './sentences.ts';
+import { concise, countedAs, distinct, isSilent, subjectsOf } from './sentences.ts';
 
 /** How a cluster is affected, the worst first. */
 const HARMS = ['lost', 'partly', 'data', 'risk', 'degraded'] as const;
@@ -79,7 +79,12 @@ const impactOn = (parts: readonly Part[]): Text[] =>
     if (count === 1 || harm === 'data' || (harm === 'lost' && count === 2)) return own.map(consequenceFor);
     const names = listed(own.map(({ cluster }) => cluster.name));
     return i === 0
-      ? message('summary.clusters', { harm, count, names })
+      ? message('summary.clusters', {
+          harm,
+          count,
+          names,
+          kind: countedAs(own.map(({ cluster }) => cluster)),
+        })
       : message('summary.other-clusters', { harm, count });
   });
 
@@ -89,7 +94,13 @@ const hasStopped = ({ harm }: Part): boolean => harm === 'lost' || harm === 'par
 const impactApart = (parts: readonly Part[], place: FailedDomain | null): Text[] =>
   [...Map.groupBy(parts, ({ harm }) => harm)].flatMap(([harm, own]) => {
     if (harm === 'data') return own.map(consequenceFor);
-    const params = { harm, count: own.length, names: listed(own.map(({ cluster }) => cluster.name)) };
+    const clusters = own.map(({ cluster }) => cluster);
+    const params = {
+      harm,
+      count: own.length,
+      names: listed(clusters.map(({ name }) => name)),
+      kind: countedAs(clusters),
+    };
     return place === null
       ? message('summary.harm-apart', params)
       : message('summary.harm-of', { ...params, place: domainName(place) });

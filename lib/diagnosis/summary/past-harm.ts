@@ -7,6 +7,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { concise } from './sentences.ts';
+import { countedAs } from './sentences.ts';
 
 export type ClusterLookup = (id: string) => ClusterStatus | undefined;
 type Harmed = Pick<IncidentStatus, 'since' | 'outages' | 'losses'>;
@@ -27,7 +28,8 @@ export const outageTexts = (outages: Outages, clusterOf: ClusterLookup): Text[] 
   if (names.length > MAX_LISTED) {
     const longest = outages.toSorted((a, b) => b.ms - a.ms).map(({ cluster }) => nameIn(clusterOf, cluster));
     const ms = Math.max(...outages.map((each) => each.ms));
-    return [message('past.outages', { count: names.length, ms, names: listed([...new Set(longest)]) })];
+    const kind = countedAs(outages.map(({ cluster }) => clusterOf(cluster)));
+    return [message('past.outages', { kind, count: names.length, ms, names: listed([...new Set(longest)]) })];
   }
   return outages
     .toSorted((a, b) => Number(a.isPartial ?? false) - Number(b.isPartial ?? false) || b.ms - a.ms)

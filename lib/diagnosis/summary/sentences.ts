@@ -1,4 +1,4 @@
-import type { NodeStatus, Subject, Summary } from '#lib/events/projection.ts';
+import type { ClusterStatus, NodeStatus, Subject, Summary } from '#lib/events/projection.ts';
 import { MAX_LISTED } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -8,6 +8,12 @@ const MAX_CAUSES = 3;
 const LISTS = ['nodes', 'others', 'links'];
 
 export const isSilent = ({ state }: NodeStatus): boolean => state === 'down' || state === 'suspect';
+
+/** What a sentence counts them as: checks if each is a check of one address. */
+export const countedAs = (
+  all: readonly (Pick<ClusterStatus, 'system' | 'members'> | undefined)[],
+): 'check' | 'cluster' =>
+  all.every((each) => each?.system === 'heartbeats' && each.members.length === 1) ? 'check' : 'cluster';
 
 /** The names in a list of a sentence. */
 export const namesIn = ({ params }: Text, list = 'nodes'): string[] => {

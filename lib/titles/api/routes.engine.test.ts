@@ -7,6 +7,7 @@ import { startReceiver } from '#bench/harness/receiver.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { RuleWarningsSchema } from '#lib/alerting/rules/api/schema.ts';
 import { NewSnippetSchema } from '#lib/embeds/api/schema.ts';
+import { live, setEngine } from '#lib/engine/handle.ts';
 import {
   answer,
   assertRejected,
@@ -157,7 +158,7 @@ test('a rule says at once that its check is paused, or has another id', async ()
   assert.deepEqual((await listed()).checks.api, { node: null, url: `http://${site.address}/api` });
   await warns('Shop is paused');
   assert.equal((await edit(api.id, { isPaused: false, name: 'api-2' })).title, 'Shop');
-  await warns('Shop isn’t monitored');
+  await warns('Shop, which isn’t monitored');
 });
 
 test('a title can be removed, and a new target doesn’t inherit that of a removed one', async () => {
@@ -193,4 +194,18 @@ test('a bad title is refused, and so is one for what has its title in the file',
   assert.match(problemIn('hosts: [{ name: a, title: A }, { name: A, title: B }]') ?? '', /listed twice/);
   assert.match(problemIn('clusters: [{ name: 订单, seeds: ["a:1"] }]') ?? '', /any other text in title/);
   assert.equal(problemIn('hosts: [{ name: 7, title: 404 }]'), undefined);
+});
+
+test('a rule is not said to lack its cluster while the monitor can’t tell', async (t) => {
+  const engine = live();
+  t.after(() => setEngine(engine));
+  const changes = await engine.detection.changesSince(0);
+  const starting = async () => ({ ...changes, boot: 'starting', nodes: [], clusters: [] });
+  for (const changesSince of [starting, () => Promise.reject(new Error('watch is away'))]) {
+    setEngine({ ...engine, detection: { ...engine.detection, changesSince } });
+    assert.doesNotMatch(
+      JSON.stringify(await read(RuleWarningsSchema, 'GET /api/rules/warnings')),
+      /rule\.unmonitored/,
+    );
+  }
 });

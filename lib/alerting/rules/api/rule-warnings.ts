@@ -6,6 +6,7 @@ import { live } from '#lib/alerting/api/services.ts';
 import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import { textDto } from '#lib/http/dto.ts';
+import { promptOr } from '#lib/http/prompt.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
@@ -51,20 +52,20 @@ export const missingSeriesOf = (expr: string, source: QuerySource = 'local'): Pr
 /** All readers of the list share the work. */
 const recent = new LRUCache<string, Promise<Text[]>>({ max: 20_000, ttl: 30_000 });
 
+/** @param monitored empty: it isn't known, as before the first plan or while thread `watch` is busy */
 const unmonitoredIn = (expr: string, monitored: State['clusters']): Text[] =>
-  clustersNamedIn(expr)
-    .filter((cluster) => cluster !== '' && !monitored.has(cluster))
-    .map((cluster) =>
-      message('rule.unmonitored', {
-        cluster,
-        state: checkIn(live().naming(), cluster) === undefined ? 'gone' : 'paused',
-      }),
-    );
+  clustersNamedIn(expr).flatMap((cluster) => {
+    if (checkIn(live().naming(), cluster)?.node === null)
+      return message('rule.unmonitored', { cluster, state: 'paused' });
+    const isGone = cluster !== '' && monitored.size > 0 && !monitored.has(cluster);
+    return isGone ? message('rule.unmonitored', { cluster, state: 'gone' }) : [];
+  });
 
 /** The rules of users that lack their series, and overrides that can't act. */
 export const readRuleWarnings = async (lang: Lang): Promise<RuleWarningsDto> => {
   const found = await live().rules.overrideWarnings();
-  const { clusters } = await nodeSnapshot(live(), null).state();
+  const state = await promptOr(nodeSnapshot(live(), null).state(), null);
+  const clusters: State['clusters'] = state?.clusters ?? new Map();
   for (const { source, querySource, rules } of (await live().rules.list()).groups)
     for (const { rule, alerts } of source === 'ui' || source === 'file' ? rules : []) {
       if (!rule.enabled || alerts.length > 0) continue;

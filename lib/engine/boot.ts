@@ -175,7 +175,7 @@ export const startEngine = async (
   const titles = openTitles({
     objects,
     inFile: () => configManager.current().titles,
-    paused: () => pausedChecks(added.list()),
+    paused: () => pausedChecks(added.list(), given()),
     onChange: sendNaming,
   });
   const threads = createThreads({

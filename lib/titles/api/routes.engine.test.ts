@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { appendFile } from 'node:fs/promises';
 import { after, test } from 'node:test';
 
 import { z } from 'zod';
@@ -208,4 +209,15 @@ test('a rule is not said to lack its cluster while the monitor can’t tell', as
       /rule\.unmonitored/,
     );
   }
+});
+
+test('a paused check doesn’t hide what the file monitors under its id', async () => {
+  await edit((await add('moved')).id, { isPaused: true });
+  const file = `${quorate.folder}/quorate.yml`;
+  await appendFile(
+    file,
+    `clusters: [{ name: moved, system: raft, members: [{ address: '127.0.0.1:1' }] }]\n`,
+  );
+  await live().reload();
+  assert.equal((await listed()).checks.moved, undefined);
 });

@@ -127,6 +127,9 @@ export const useLang = (): Lang => useContextTranslations().lang;
 /** What stands between two sentences. */
 export const useBetween = (): string => (useLang() === 'zh' ? '' : ' ');
 
+/** Translates messages that other code has put together. */
+export const useTranslate = (): Translate => useContextTranslations().translate;
+
 /** Translates messages of the UI to the user's language. */
 export const useTranslations = () => {
   const { translate } = useContextTranslations();

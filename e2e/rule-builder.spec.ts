@@ -12,8 +12,8 @@ import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { exprOf } from '#lib/view/rule-builder/condition.ts';
-import { SIGNAL_IDS, SIGNALS } from '#lib/view/rule-builder/signals.ts';
+import { exprOf } from '#lib/model/rules/condition.ts';
+import { SIGNAL_IDS, SIGNALS } from '#lib/model/rules/signals.ts';
 
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
@@ -124,7 +124,7 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
   const scopes = { cluster: 'orders', instance: host.address, service: 'shop/cart' };
   for (const signal of SIGNAL_IDS)
     for (const scope of [scopes[SIGNALS[signal].scope], '', 'elsewhere']) {
-      const { op, threshold, summary } = SIGNALS[signal];
+      const { op, threshold } = SIGNALS[signal];
       const expr = exprOf({
         subject: { kind: 'signal', signal, scope },
         op,
@@ -135,7 +135,6 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
         name: `${signal} of ${scope || 'all'}`,
         expr,
         keepFiringForMs: 600_000,
-        annotations: { summary },
       });
     }
 
@@ -144,7 +143,7 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
     sent().find(({ labels }) => labels.alertname === 'ReplicationLag'),
   );
   expect(alert.annotations.summary).toMatch(
-    new RegExp(`^The replication lag of ${behind} in orders is 1\\d{3}\\.$`),
+    new RegExp(`^Replication lag on ${behind}: 1,\\d{3} entries, above 1,000 entries\\.$`),
   );
   await checkLayout(page, 'builder');
   etcd.kill(behind);
@@ -190,7 +189,7 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
   await button(page, 'Add filter').click();
   await choice(page, 'Label').fill('node');
   await choice(page, 'Value').fill('c-1');
-  await page.getByRole('spinbutton').fill('2');
+  await page.getByLabel('Threshold').fill('2');
   await page.goBack();
   await page.getByRole('link', { name: 'New rule' }).click();
   await expect(choice(page, 'Value')).toHaveValue('c-1');

@@ -98,7 +98,9 @@ test('a check gets a title while it has a rule, an embed and a status page, and 
       .flatMap(({ body }) => body.alerts)
       .find(({ labels }) => labels.alertname?.includes('FailedChecks')),
   );
-  expect(sent.annotations.summary).toMatch(new RegExp(`% of the checks of ${TITLE} fail`));
+  expect(sent.annotations.summary).toMatch(
+    new RegExp(`^Failed checks in 5 min on ${TITLE}: [\\d.]+%, above 1%`),
+  );
   await page.goto(product.url + embed.path);
   await expect(page.getByTestId('sentence')).toHaveText(`${TITLE} is unavailable.`);
   await page.goto(`${product.url}/status/acme`);

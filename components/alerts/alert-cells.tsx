@@ -2,13 +2,23 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
+import type { Lang } from '#lib/messages/lang.ts';
+import { limitInUnit, quantityText } from '#lib/messages/unit-text.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { AcknowledgedBy } from './acknowledge.tsx';
 
-/** The node, else the cluster, else another label that distinguishes alerts of the same rule. */
-export const whereOf = ({ node, cluster, labels }: Pick<AlertDto, 'node' | 'cluster' | 'labels'>): string =>
-  node ?? cluster ?? labels.instance ?? labels.watchdog ?? labels.job ?? labels.service ?? '–';
+/** What an alert is about. */
+export const whereOf = ({ subject }: Pick<AlertDto, 'subject'>): string => subject ?? '–';
+
+/** The value and the threshold of an alert, in their unit. */
+export const readingOf = (
+  { value, limit, unit }: AlertDto,
+  lang: Lang,
+): { readonly value: string; readonly limit: string | null } => ({
+  value: value === null ? '?' : quantityText(value, unit, lang),
+  limit: limit && limitInUnit(limit, unit, lang),
+});
 
 /** How long the alert has been active. For pending alerts, also after how long it fires. */
 export const Elapsed = ({ alert }: { alert: AlertDto }) => {

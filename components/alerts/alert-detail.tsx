@@ -130,6 +130,12 @@ export const AlertDetail = ({ alert }: { alert: AlertDto }) => {
       <p>
         <span className="note">{t('alerts.explain')}</span> {alert.explain.text}
       </p>
+      {alert.expr !== null && (
+        <details className="text-12">
+          <summary className="cursor-pointer text-ink-2">{t('ui.rules.show-expr')}</summary>
+          <code className="font-mono wrap-anywhere">{alert.expr}</code>
+        </details>
+      )}
       <Notifications alert={alert} />
       <div className="grid gap-x-8 gap-y-3 lg:grid-cols-[1fr_1fr_1.3fr]">
         <Pairs title={t('alerts.labels')} pairs={alert.labels} />

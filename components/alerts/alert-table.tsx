@@ -3,12 +3,11 @@ import { useState } from 'react';
 
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
-import { valueText } from '#lib/view/format/number.ts';
 
 import { AcknowledgeButton, AcknowledgedBy } from './acknowledge.tsx';
-import { Elapsed, LastNotification, whereOf } from './alert-cells.tsx';
+import { Elapsed, LastNotification, readingOf, whereOf } from './alert-cells.tsx';
 import { AlertDetail } from './alert-detail.tsx';
 import { folded, foldKey, useWhereOfAll } from './fold.ts';
 import type { Equal } from './fold.ts';
@@ -81,6 +80,7 @@ const Cells = ({
   children: React.ReactNode;
 }) => {
   const { clock } = useTimes();
+  const { limit } = readingOf(alert, useLang());
   return (
     <>
       <td>
@@ -89,7 +89,7 @@ const Cells = ({
       <td className={isFolded ? 'wrap min-w-48 pl-4' : 'wrap min-w-48'}>{children}</td>
       <td className="wrap">{where}</td>
       <td className="num">{!isFlag(alert) && value}</td>
-      <td className="text-ink-2">{!isFlag(alert) && alert.limit}</td>
+      <td className="text-ink-2">{!isFlag(alert) && limit}</td>
       <td>
         <span className="flex flex-wrap gap-x-2">
           {clock(alert.since)}
@@ -121,7 +121,7 @@ const Row = ({ alert, opened, isFolded = false }: RowProps) => {
   const shown: Shown = {
     alert,
     where: useNameOf()('subject', whereOf(alert)),
-    value: valueText(alert.value),
+    value: readingOf(alert, useLang()).value,
     fired24h,
     isRestless: fired24h > 3,
     notified: alert,
@@ -169,7 +169,8 @@ const useFold = ({ alerts, opened }: FoldProps) => {
   const whereOfAll = useWhereOfAll();
   const [first] = alerts;
   const since = alerts.map((alert) => alert.since).toSorted()[0] ?? '';
-  const values = new Set(alerts.map(({ value }) => value));
+  const lang = useLang();
+  const values = new Set(alerts.map((alert) => readingOf(alert, lang).value));
   const title = t(opened.isPaged ? 'alerts.times.page' : 'alerts.times', {
     rule: first.rule,
     count: alerts.length,
@@ -178,7 +179,7 @@ const useFold = ({ alerts, opened }: FoldProps) => {
   const shown: Shown = {
     alert: { ...first, since },
     where: whereOfAll(alerts),
-    value: values.size === 1 ? valueText(first.value) : '',
+    value: values.size === 1 ? readingOf(first, lang).value : '',
     fired24h: alerts.reduce((sum, { fired24h }) => sum + fired24h, 0),
     isRestless: false,
     // A failed notification comes first, since the user must know about it.
@@ -237,6 +238,7 @@ const FoldedPhone = (props: FoldProps) => {
 const Phone = ({ alert, opened }: RowProps) => {
   const { clock } = useTimes();
   const isOpen = opened.open === alert.id;
+  const { value, limit } = readingOf(alert, useLang());
   return (
     <li
       className="grid min-h-13 grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 gap-y-0.5 border-t border-line py-2"
@@ -256,7 +258,7 @@ const Phone = ({ alert, opened }: RowProps) => {
       <span className="text-right">
         {!isFlag(alert) && (
           <>
-            {valueText(alert.value)} <span className="text-ink-3">{alert.limit}</span>
+            {value} <span className="text-ink-3">{limit}</span>
           </>
         )}
       </span>

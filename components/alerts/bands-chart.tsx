@@ -12,6 +12,7 @@ import { Name, useShortNames } from '#components/marks/short-name.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { subjectOf } from '#lib/model/alerts/subject.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Band, BandLane, Bands } from './use-bands.ts';
@@ -64,8 +65,7 @@ const BandShape = ({
   );
 };
 
-const whereOf = ({ labels }: BandLane): string =>
-  labels.node ?? labels.cluster ?? labels.instance ?? labels.watchdog ?? labels.job ?? labels.service ?? '';
+const whereOf = ({ labels }: BandLane): string => subjectOf(labels) ?? '';
 
 const codeOf = ({ severity }: BandLane, { state }: Band) =>
   `alerts.${state === 'firing' ? severity : state}` as const;

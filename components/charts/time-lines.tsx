@@ -31,6 +31,7 @@ const TimeLines = ({
   limits = [],
   domain = ['auto', 'auto'],
   unit = null,
+  tickOf,
   isTall = false,
   label,
 }: {
@@ -41,6 +42,8 @@ const TimeLines = ({
   limits?: readonly Limit[];
   domain?: [AxisEnd, AxisEnd];
   unit?: Unit | null;
+  /** Writes a value of the axis, for a unit that `unit` can't name. */
+  tickOf?: (value: number) => string;
   isTall?: boolean;
   label: string;
 }) => {
@@ -73,10 +76,10 @@ const TimeLines = ({
           <YAxis
             domain={domain}
             niceTicks="snap125"
-            tickFormatter={(value: number) => tickText(value, unit, lang, spread)}
+            tickFormatter={(value: number) => tickOf?.(value) ?? tickText(value, unit, lang, spread)}
             tick={AXIS}
             stroke="none"
-            width={unit === null ? 52 : 76}
+            width={unit === null && tickOf === undefined ? 52 : 76}
           />
           {limits.map((limit) => (
             <ReferenceLine

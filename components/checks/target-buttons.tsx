@@ -1,22 +1,17 @@
-import dynamic from 'next/dynamic';
 import { usePathname, useRouter } from 'next/navigation';
 
 import { useIsReadOnly } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { DialogButton } from '#components/shell/dialog.tsx';
+import { EditTargetButton } from '#components/settings/edit-target-button.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { checkHref } from '#components/shell/hrefs.ts';
 import { useHref } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { TitleButton } from '#components/titles/title-button.tsx';
-import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import { isCheck } from '#lib/model/targets/target-kinds.ts';
 import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
-
-const EditTarget = dynamic(async () => (await import('#components/settings/edit-target.tsx')).EditTarget, {
-  loading: () => <div className="skeleton h-56" />,
-});
 
 /** Edits a cluster or check that was added in the UI, and pauses a check. Of any other, only the title can be changed here. */
 export const TargetButtons = ({ id }: { id: string }) => {
@@ -24,7 +19,6 @@ export const TargetButtons = ({ id }: { id: string }) => {
   const router = useRouter();
   const href = useHref();
   const path = usePathname();
-  const nameOf = useNameOf();
   const isReadOnly = useIsReadOnly();
   const { data, error, refresh } = useRead(isReadOnly ? null : address('/api/targets'));
   if (isReadOnly || (data ?? error) === undefined) return null;
@@ -42,17 +36,7 @@ export const TargetButtons = ({ id }: { id: string }) => {
     );
   return (
     <>
-      <DialogButton label={t('ui.watch.edit')} title={nameOf('cluster', id)} shape="drawer">
-        {(close) => (
-          <EditTarget
-            target={target}
-            onSaved={() => {
-              close();
-              changed();
-            }}
-          />
-        )}
-      </DialogButton>
+      <EditTargetButton target={target} onSaved={changed} />
       {isCheck(target.kind) && (
         <Button onClick={() => pause(!target.isPaused)}>
           {t(target.isPaused ? 'ui.watch.resume' : 'ui.watch.pause')}

@@ -5,11 +5,14 @@ import { ForEditors } from '#components/accounts/rights.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { CreateAlert } from '#components/rules/create-alert.tsx';
 import { Link } from '#components/shell/link.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { alertableIn } from '#lib/dashboards/alertable.ts';
 import { csvOf } from '#lib/dashboards/csv.ts';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
 import type { Tile } from '#lib/dashboards/layout.ts';
 import type { PanelData } from '#lib/dashboards/panel-data.ts';
+import { basicUnitOf, unitIdOf } from '#lib/dashboards/units.ts';
 import { fillText } from '#lib/dashboards/variables.ts';
 import { visible } from '#lib/messages/visible.ts';
 
@@ -49,6 +52,7 @@ const Tools = ({
 }) => {
   const t = useTranslations();
   const reader = useValueReader();
+  const hasStore = typeof useSnapshot().status?.metricStore === 'string';
   const label = t('dashboards.actions', { title });
   const expressions = panel.queries.some(({ language }) => language === 'logql')
     ? []
@@ -78,10 +82,27 @@ const Tools = ({
               {t('explore.title')}
             </Link>
           )}
-          <CreateAlert query={expressions[0]} className="btn ghost" />
+          {(data === undefined ? [] : alertableIn(panel, data)).map(({ ref, expr, unit }, _, { length }) => (
+            <CreateAlert
+              key={ref}
+              chart={{
+                query: expr,
+                unit,
+                title: length > 1 ? `${title} (${ref})` : title,
+                source: hasStore ? 'remote' : undefined,
+              }}
+              of={length > 1 ? ref : undefined}
+              className="btn ghost"
+            />
+          ))}
           <ForEditors>
             {expressions.length > 0 && (
-              <EmbedButton panel="chart" query={expressions[0] ?? null} title={title} />
+              <EmbedButton
+                panel="chart"
+                query={expressions[0] ?? null}
+                title={title}
+                unit={basicUnitOf(unitIdOf(panel))}
+              />
             )}
             <Popover.Close className="btn ghost" onClick={actions.edit}>
               {t('dashboards.edit-panel')}

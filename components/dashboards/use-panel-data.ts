@@ -10,13 +10,13 @@ import { loadPanel } from '#lib/dashboards/panel-data.ts';
 import type { PanelData } from '#lib/dashboards/panel-data.ts';
 import { REFRESH_MS } from '#lib/dashboards/questions.ts';
 import type { Scope } from '#lib/dashboards/questions.ts';
-import { UNIT_IDS } from '#lib/dashboards/units.ts';
-import type { Reader } from '#lib/dashboards/units.ts';
 import { Withheld } from '#lib/dashboards/withheld.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
+import type { Reader } from '#lib/messages/unit-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
+import { UNIT_IDS } from '#lib/model/units/scales.ts';
+import { unitOf } from '#lib/model/units/unit-of.ts';
 import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
-import { unitOf } from '#lib/view/format/measure.ts';
 import { localInput } from '#lib/view/format/time.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
 

@@ -1,7 +1,7 @@
 import { AlertCount, AlertMark } from '#components/alerts/marks.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { shortSubject } from '#lib/model/alerts/short-subject.ts';
+import { shortSubject } from '#lib/model/alerts/subject.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { alertsPage, pastOf } from './addresses.ts';

@@ -5,7 +5,8 @@ import { HeatMap } from '#components/charts/heat-map.tsx';
 import { linesOf } from '#components/charts/lines-of.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { measureText, metricUnitOf, unitOf } from '#lib/view/format/measure.ts';
+import { metricUnitOf, unitOf } from '#lib/model/units/unit-of.ts';
+import { measureText } from '#lib/view/format/measure.ts';
 
 import { overviewPage, pastOf } from './addresses.ts';
 import { PanelFrame } from './frame.tsx';

@@ -224,6 +224,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
     node: subject.node ?? null,
     query: subject.query ?? 'quorate_node_suspicion_phi',
     title: subject.title || null,
+    unit: subject.unit ?? null,
     theme: 'light',
     lang: null,
     range:

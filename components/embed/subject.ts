@@ -1,4 +1,5 @@
 import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
+import type { Unit } from '#lib/model/series/unit.ts';
 
 /** The dialog's initial selection: the panel next to its button, and what that panel shows. */
 export interface EmbedSubject {
@@ -7,4 +8,5 @@ export interface EmbedSubject {
   readonly node?: string | null;
   readonly query?: string | null;
   readonly title?: string;
+  readonly unit?: Unit | null;
 }

@@ -4,8 +4,8 @@ import { visible } from '#lib/messages/visible.ts';
 import { valuesOn } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import type { Unit } from '#lib/model/series/unit.ts';
-import { unitOf } from '#lib/view/format/measure.ts';
-import type { DeclaredUnits } from '#lib/view/format/measure.ts';
+import { unitOf } from '#lib/model/units/unit-of.ts';
+import type { DeclaredUnits } from '#lib/model/units/unit-of.ts';
 
 import type { Answered } from './use-answers.ts';
 

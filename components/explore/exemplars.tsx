@@ -5,8 +5,9 @@ import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
+import { metricUnitOf } from '#lib/model/units/unit-of.ts';
 import { queryExemplars } from '#lib/view/client/prometheus.ts';
-import { measureText, metricUnitOf } from '#lib/view/format/measure.ts';
+import { measureText } from '#lib/view/format/measure.ts';
 
 import { useUnits } from './use-units.ts';
 

@@ -19,8 +19,10 @@ import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { timeGrid } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
+import { UNIT_IDS } from '#lib/model/units/scales.ts';
+import { unitOf } from '#lib/model/units/unit-of.ts';
 
-import { chartLines } from './chart-lines.ts';
+import { chartLines, letterOf } from './chart-lines.ts';
 import { Exemplars } from './exemplars.tsx';
 import { HeatMaps, isNative, splitHistograms } from './histograms.tsx';
 import { MetricBrowser } from './metric-browser.tsx';
@@ -161,6 +163,7 @@ export const Explore = () => {
   const { data: answers = [], error, isLoading } = view === 'graph' ? ranges : values;
   const drawing = answers.length > 0 && answers.every(isNative) ? 'heat' : wanted;
   const [first] = expressions;
+  const units = useUnits();
   const runRows = (rows: readonly QueryRow[]): void => {
     const texts = rows.flatMap(({ text }) => text.trim() || []);
     rememberQueries(texts);
@@ -223,7 +226,22 @@ export const Explore = () => {
             textOf={(each) => t(`explore.drawing.${each}`)}
           />
         )}
-        <CreateAlert query={first} className="btn" />
+        {drawing !== 'heat' &&
+          expressions.map((query, i) => {
+            const unit = unitOf(query, units);
+            return (
+              <CreateAlert
+                key={letterOf(i)}
+                chart={{
+                  query,
+                  unit: unit === null ? '' : UNIT_IDS[unit],
+                  source: store !== null && source !== 'local' ? 'remote' : undefined,
+                }}
+                of={expressions.length > 1 ? letterOf(i) : undefined}
+                className="btn"
+              />
+            );
+          })}
         {first !== undefined && !isPast && (
           <AddPanelButton expressions={expressions} kind={view !== 'graph' ? 'table' : drawing} />
         )}

@@ -2,7 +2,7 @@ import { HeatMap } from '#components/charts/heat-map.tsx';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 import type { Unit } from '#lib/model/series/unit.ts';
-import { metricUnitOf } from '#lib/view/format/measure.ts';
+import { metricUnitOf } from '#lib/model/units/unit-of.ts';
 import { heatMapOf } from '#lib/view/heat-map.ts';
 
 import type { Answered } from './use-answers.ts';

@@ -1,8 +1,8 @@
 import useSWR from 'swr';
 
+import { NO_UNITS } from '#lib/model/units/unit-of.ts';
+import type { DeclaredUnits } from '#lib/model/units/unit-of.ts';
 import { readUnits } from '#lib/view/client/prometheus.ts';
-import { NO_UNITS } from '#lib/view/format/measure.ts';
-import type { DeclaredUnits } from '#lib/view/format/measure.ts';
 
 const FRESH_MS = 60_000;
 

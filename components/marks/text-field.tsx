@@ -11,6 +11,7 @@ export const TextField = ({
   rows = 1,
   isMono = true,
   readOnly = false,
+  placeholder,
 }: {
   label: string;
   error: string | undefined;
@@ -19,12 +20,14 @@ export const TextField = ({
   rows?: number;
   isMono?: boolean;
   readOnly?: boolean;
+  placeholder?: string;
 }) => {
   const note = useId();
   const shared = {
     className: `field ${isMono ? 'font-mono' : ''}`,
     value,
     readOnly,
+    placeholder,
     'aria-invalid': error !== undefined,
     'aria-describedby': error === undefined ? undefined : note,
     onChange: (event: { target: { value: string } }) => onChange(event.target.value),

@@ -13,8 +13,10 @@ import { useLang, useNameOf, useText, useTranslations } from '#components/transl
 import { visible } from '#lib/messages/visible.ts';
 import { timeGrid } from '#lib/model/time-grid.ts';
 import type { KeyChartDto } from '#lib/status/profile-schema.ts';
-import { measureText, NO_UNITS } from '#lib/view/format/measure.ts';
+import { measureText } from '#lib/view/format/measure.ts';
 import { shortNames } from '#lib/model/strings/short-names.ts';
+import { UNIT_IDS } from '#lib/model/units/scales.ts';
+import { NO_UNITS } from '#lib/model/units/unit-of.ts';
 
 import { useProfile } from './use-profile.ts';
 import type { Subject } from './use-profile.ts';
@@ -114,7 +116,12 @@ export const KeyCharts = ({ of }: { of: Subject }) => {
                 <span className="note">{t('profile.window', { spanMs: chart.windowMs })}</span>
               )}
               <CreateAlert
-                query={chart.queries[0]?.expr}
+                chart={{
+                  query: chart.alertExpr,
+                  unit: chart.unit === null ? '' : UNIT_IDS[chart.unit],
+                  title: text(chart.title),
+                  cluster: 'cluster' in of ? of.cluster : undefined,
+                }}
                 className="note ml-auto inline-flex min-h-6 items-center"
               />
             </div>

@@ -8,8 +8,8 @@ import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { timeGrid } from '#lib/model/time-grid.ts';
+import { NO_UNITS } from '#lib/model/units/unit-of.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
-import { NO_UNITS } from '#lib/view/format/measure.ts';
 
 /** The highest φ of each step, with both limits. It is cut off above them, as it grows without bound. */
 export const PhiChart = ({ node }: { node: NodeDto }) => {

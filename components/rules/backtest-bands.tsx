@@ -5,7 +5,8 @@ import { useShortNames } from '#components/marks/short-name.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 
-import { distinctTexts, labelText } from './label-text.ts';
+import { labelText } from './label-text.ts';
+import { useSeriesNames } from './use-series-names.ts';
 
 /** Below this width, names get less room and the axis has fewer ticks. */
 const NARROW = 640;
@@ -89,6 +90,7 @@ const bandsText = (bands: readonly Band[]): string =>
 export const BacktestBands = ({
   isCritical,
   bands,
+  critical,
   saved,
   from,
   to,
@@ -96,6 +98,8 @@ export const BacktestBands = ({
   /** False for a warning. */
   isCritical: boolean;
   bands: readonly Band[];
+  /** Those past the critical threshold, which are drawn over the others. */
+  critical: readonly Band[];
   /** Null if there is no saved rule or it is identical. */
   saved: { readonly name: string; readonly bands: readonly Band[] } | null;
   from: number;
@@ -104,8 +108,9 @@ export const BacktestBands = ({
   const t = useTranslations();
   const [box, width] = useWidth<HTMLDivElement>();
   const label = width < NARROW ? 104 : 190;
-  const names = distinctTexts(bands.map(({ labels }) => labels));
-  const savedNames = distinctTexts((saved?.bands ?? []).map(({ labels }) => labels));
+  const namesOf = useSeriesNames();
+  const names = namesOf(bands.map(({ labels }) => labels));
+  const savedNames = namesOf((saved?.bands ?? []).map(({ labels }) => labels));
   const rows: { readonly name: string; readonly band: Band | null }[] = [
     { name: t('ui.rules.this'), band: null },
     ...bands.map((band, i) => ({ name: names[i] ?? '', band })),
@@ -143,6 +148,18 @@ export const BacktestBands = ({
               x={scale.x}
             />
           ))}
+          {bands.map(({ labels }, i) => {
+            const band = critical.find(
+              (each) => labelText(each.labels) === labelText({ ...labels, severity: 'critical' }),
+            );
+            return (
+              band && (
+                <g key={labelText(labels)} transform={`translate(0 ${(i + 1) * ROW})`}>
+                  <Segments band={band} x={scale.x} isCritical />
+                </g>
+              )
+            );
+          })}
         </svg>
       )}
     </div>

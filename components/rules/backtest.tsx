@@ -12,6 +12,8 @@ interface BacktestProps {
   /** The draft's `severity` label. */
   readonly severity: string;
   readonly draft: PreviewDto | undefined;
+  /** Past its critical threshold, if it has one. */
+  readonly critical: PreviewDto | undefined;
   /** Undefined if there is no saved rule or it is identical. */
   readonly saved: PreviewDto | undefined;
   /** The version of the saved rule. */
@@ -21,7 +23,7 @@ interface BacktestProps {
 }
 
 /** When the draft would have fired, above the same for the saved rule. */
-const Firings = ({ severity, draft, saved, version, spanMs, now }: BacktestProps) => {
+const Firings = ({ severity, draft, critical, saved, version, spanMs, now }: BacktestProps) => {
   const t = useTranslations();
   if (draft === undefined) return <p className="text-ink-3">{t('ui.rules.backtest-hint')}</p>;
   const hidden = draft.bandCount - Math.min(BANDS_DRAWN, draft.bands.length);
@@ -30,6 +32,7 @@ const Firings = ({ severity, draft, saved, version, spanMs, now }: BacktestProps
       <BacktestBands
         isCritical={severity === 'critical'}
         bands={draft.bands.slice(0, BANDS_DRAWN)}
+        critical={critical?.bands ?? []}
         saved={
           saved === undefined
             ? null

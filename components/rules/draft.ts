@@ -1,21 +1,20 @@
+import { INVALID } from '#components/marks/quantity-field.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { RuleDraftDto, RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
-import {
-  isRunbookUrl,
-  MISSING_DATA,
-  missingDataOf,
-  RESOLVE_WHEN,
-} from '#lib/model/alerts/rule-annotations.ts';
+import { isRunbookUrl, MISSING_DATA, missingDataOf, SETTINGS } from '#lib/model/alerts/rule-annotations.ts';
 import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
-import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 
+import { builderAnnotations, builderErrors, builderFormOf } from './builder/builder-form.ts';
+import type { BuilderForm } from './builder/builder-form.ts';
 import { fromLines, toLines } from './label-text.ts';
 import { hasWrongDuration, overrideFormOf } from './overrides/override-form.ts';
 import type { OverrideForm } from './overrides/override-form.ts';
 
 /** A rule as shown in the form. Durations and label sets stay text until they are validated. */
-export interface RuleForm {
+export interface RuleForm extends BuilderForm {
   readonly folder: string;
   readonly group: string;
   readonly kind: 'alert' | 'record';
@@ -29,7 +28,6 @@ export interface RuleForm {
   readonly summary: string;
   readonly owner: string;
   readonly runbook: string;
-  readonly resolveWhen: string;
   readonly missingData: MissingDataPolicy;
   /** The labels and annotations that have no field of their own, with one `name: value` per line. */
   readonly labels: string;
@@ -54,7 +52,7 @@ export const EMPTY_FORM: RuleForm = {
   summary: '',
   owner: '',
   runbook: '',
-  resolveWhen: '',
+  ...builderFormOf({ expr: '', annotations: {} }),
   missingData: 'resolve',
   labels: '',
   annotations: '',
@@ -77,10 +75,10 @@ export const formOf = (rule: RuleDto): RuleForm => ({
   summary: rule.annotations.summary ?? '',
   owner: rule.kind === 'record' ? '' : (rule.labels.owner ?? ''),
   runbook: rule.annotations.runbook_url ?? '',
-  resolveWhen: rule.annotations[RESOLVE_WHEN] ?? '',
+  ...builderFormOf(rule),
   missingData: missingDataOf(rule.annotations) ?? 'resolve',
   labels: toLines(rule.labels, rule.kind === 'record' ? [] : ['severity', 'owner', RECEIVER_LABEL]),
-  annotations: toLines(rule.annotations, ['summary', 'runbook_url', RESOLVE_WHEN, MISSING_DATA]),
+  annotations: toLines(rule.annotations, ['summary', 'runbook_url', ...SETTINGS]),
   enabled: rule.enabled,
   tests: rule.tests,
   overrides: rule.overrides?.map(overrideFormOf) ?? [],
@@ -98,9 +96,13 @@ const nameFault = ({ kind, name }: RuleForm): MessageCode | null => {
 const isRunbook = (text: string): boolean => text === '' || text.startsWith('{{') || isRunbookUrl(text);
 
 const alertErrors = (form: RuleForm): Partial<Record<keyof RuleForm, MessageCode>> => ({
-  ...(parseDuration(form.forText.trim()) === null ? { forText: 'ui.rules.span-wrong' } : {}),
-  ...(parseDuration(form.keepText.trim()) === null ? { keepText: 'ui.rules.span-wrong' } : {}),
+  ...(parseSpan(form.forText) === null ? { forText: 'ui.rules.span-wrong' } : {}),
+  ...(parseSpan(form.keepText) === null ? { keepText: 'ui.rules.span-wrong' } : {}),
   ...(form.overrides.some(hasWrongDuration) ? { overrides: 'ui.rules.span-wrong' } : {}),
+  ...(form.overrides.some(({ threshold }) => threshold === INVALID)
+    ? { overrides: 'quantity.no-number' }
+    : {}),
+  ...builderErrors(form),
   ...(isRunbook(form.runbook.trim()) ? {} : { runbook: 'ui.rules.runbook-wrong' }),
   ...(fromLines(form.annotations) === null ? { annotations: 'ui.rules.label-wrong' } : {}),
 });
@@ -128,8 +130,8 @@ export const draftOf = (form: RuleForm): RuleDraftDto => {
     kind: form.kind,
     name: form.name.trim(),
     expr: form.expr,
-    forMs: isAlert ? (parseDuration(form.forText.trim()) ?? 0) : 0,
-    keepFiringForMs: isAlert ? (parseDuration(form.keepText.trim()) ?? 0) : 0,
+    forMs: isAlert ? (parseSpan(form.forText) ?? 0) : 0,
+    keepFiringForMs: isAlert ? (parseSpan(form.keepText) ?? 0) : 0,
     labels: {
       ...(isAlert
         ? filled({ severity: form.severity, owner: form.owner.trim(), [RECEIVER_LABEL]: form.receiver })
@@ -141,7 +143,7 @@ export const draftOf = (form: RuleForm): RuleDraftDto => {
           ...filled({
             summary: form.summary,
             runbook_url: form.runbook.trim(),
-            [RESOLVE_WHEN]: form.resolveWhen.trim(),
+            ...builderAnnotations(form),
             [MISSING_DATA]: form.missingData === 'resolve' ? '' : form.missingData,
           }),
           ...fromLines(form.annotations),

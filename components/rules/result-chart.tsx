@@ -1,13 +1,30 @@
 import { LineKey } from '#components/charts/line-key.tsx';
 import { linesOf } from '#components/charts/lines-of.ts';
 import TimeLines from '#components/charts/time-lines.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
+import { quantityText, thresholdText } from '#lib/messages/unit-text.ts';
+import { knownScaleOf } from '#lib/model/units/scales.ts';
+
+import { useSeriesNames } from './use-series-names.ts';
 
 /** The left side of the rule's comparison over the range, with the limit that it is compared to. */
-const ResultChart = ({ preview, from, to }: { preview: PreviewDto; from: number; to: number }) => {
+const ResultChart = ({
+  preview,
+  critical,
+  unit,
+  from,
+  to,
+}: {
+  preview: PreviewDto;
+  critical: PreviewDto['limit'];
+  unit: string;
+  from: number;
+  to: number;
+}) => {
+  const lang = useLang();
+  const names = useSeriesNames()(preview.series.map(({ labels }) => labels));
   const t = useTranslations();
-  const { limit } = preview;
   const instants = [
     ...new Set(preview.series.flatMap(({ points }) => points.map(([at]) => Date.parse(at)))),
   ].sort((a, b) => a - b);
@@ -16,18 +33,26 @@ const ResultChart = ({ preview, from, to }: { preview: PreviewDto; from: number;
       const values = new Map(points.map(([at, value]) => [Date.parse(at), value]));
       return { labels, values: instants.map((at) => values.get(at) ?? null) };
     }),
-  );
-  const limits =
+  ).map((line, i) => ({ ...line, name: names[i] ?? line.name }));
+  const limits = (
+    [
+      ['ui.rules.limit', preview.limit],
+      ['ui.rules.critical-limit', critical],
+    ] as const
+  ).flatMap(([code, limit]) =>
     limit === null
       ? []
-      : [
-          {
-            value: limit.value,
-            text: t('ui.rules.limit', { limit: `${limit.op} ${limit.value}` }),
-            stroke: 'var(--threshold)',
-            ink: 'var(--st-down-ink)',
-          },
-        ];
+      : {
+          value: limit.value,
+          text: t(code, { limit: `${limit.op} ${thresholdText(limit.value, unit, lang)}` }),
+          stroke: 'var(--threshold)',
+          ink: 'var(--st-down-ink)',
+        },
+  );
+  const lastOf = (values: readonly (number | null)[]): string => {
+    const last = values.at(-1);
+    return last == null ? '?' : quantityText(last, unit, lang);
+  };
   return (
     <>
       <TimeLines
@@ -36,13 +61,16 @@ const ResultChart = ({ preview, from, to }: { preview: PreviewDto; from: number;
         from={from}
         to={to}
         limits={limits}
+        {...(knownScaleOf(unit) !== undefined && {
+          tickOf: (value: number) => quantityText(value, unit, lang),
+        })}
         domain={[
-          (low) => Math.min(0, low, limit?.value ?? 0),
-          (high) => Math.max(high, (limit?.value ?? 0) * 1.2, 1),
+          (low) => Math.min(0, low, ...limits.map(({ value }) => value)),
+          (high) => Math.max(high, ...limits.map(({ value }) => value * 1.1)) || 1,
         ]}
         label={t('ui.rules.result')}
       />
-      <LineKey lines={lines} />
+      <LineKey lines={lines.map((line) => ({ ...line, last: lastOf(line.values) }))} />
     </>
   );
 };

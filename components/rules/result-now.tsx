@@ -3,11 +3,12 @@ import { useState } from 'react';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
-import { useText, useTranslations } from '#components/translations.tsx';
+import { useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
-import { valueText } from '#lib/view/format/number.ts';
+import { quantityText } from '#lib/messages/unit-text.ts';
 
-import { distinctTexts, labelText } from './label-text.ts';
+import { labelText } from './label-text.ts';
+import { useSeriesNames } from './use-series-names.ts';
 
 const GLYPHS = {
   critical: 'critical',
@@ -32,25 +33,28 @@ const QUIET_SHOWN = 2;
 const Row = ({
   row,
   text,
+  unit,
   isAlert,
   isCritical,
 }: {
   row: PreviewDto['now'][number];
   text: string;
+  unit: string;
   isAlert: boolean;
   isCritical: boolean;
 }) => {
   const t = useTranslations();
+  const lang = useLang();
   const appearance = isCritical && row.state === 'firing' ? 'critical' : row.state;
   return (
     <tr data-state={row.state}>
       <td>
         <Marked glyph={GLYPHS[appearance]} ink={INKS[appearance]} word={t(`ui.rules.state.${row.state}`)} />
       </td>
-      <td className="wrap font-mono text-12" title={labelText(row.labels)}>
+      <td className="wrap" title={labelText(row.labels)}>
         {text}
       </td>
-      <td className="num">{valueText(row.value)}</td>
+      <td className="num">{row.value === null ? '?' : quantityText(row.value, unit, lang)}</td>
       {isAlert && (
         <td className="num text-ink-2">
           {row.state === 'pending'
@@ -65,23 +69,18 @@ const Row = ({
 };
 
 /** All quiet series in one row, with their count and their range of values. */
-const QuietRow = ({ rows }: { rows: PreviewDto['now'] }) => {
+const QuietRow = ({ rows, unit }: { rows: PreviewDto['now']; unit: string }) => {
+  const lang = useLang();
   const t = useTranslations();
   const values = rows.flatMap((row) => row.value ?? []);
-  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const ends = [Math.min(...values), Math.max(...values)].map((value) => quantityText(value, unit, lang));
   return (
     <tr data-state="quiet">
       <td>
         <Marked glyph={GLYPHS.quiet} ink={INKS.quiet} word={t('ui.rules.state.quiet')} />
       </td>
       <td className="text-ink-2">{t('ui.rules.others', { count: rows.length })}</td>
-      <td className="num">
-        {values.length === 0
-          ? '?'
-          : least === most
-            ? valueText(least)
-            : `${valueText(least)}–${valueText(most)}`}
-      </td>
+      <td className="num">{values.length === 0 ? '?' : [...new Set(ends)].join('–')}</td>
       <td className="num text-ink-2">–</td>
     </tr>
   );
@@ -91,12 +90,17 @@ const QuietRow = ({ rows }: { rows: PreviewDto['now'] }) => {
 export const ResultNow = ({
   kind,
   severity,
+  unit,
   preview,
+  critical,
   action,
 }: {
   kind: 'alert' | 'record';
   severity: string;
+  unit: string;
   preview: PreviewDto;
+  /** The same past its critical threshold, if it has one. */
+  critical: PreviewDto | undefined;
   /** Actions for the result. */
   action: React.ReactNode;
 }) => {
@@ -107,7 +111,12 @@ export const ResultNow = ({
   const quiet = preview.now.filter((row) => row.state === 'quiet');
   const matching = preview.now.length - quiet.length;
   const rows = quiet.length > QUIET_SHOWN ? preview.now.filter((row) => row.state !== 'quiet') : preview.now;
-  const texts = distinctTexts(rows.map(({ labels }) => labels));
+  const texts = useSeriesNames()(rows.map(({ labels }) => labels));
+  const criticalOnes = new Set(
+    critical?.now.flatMap(({ state, labels }) =>
+      state === 'firing' ? labelText({ ...labels, severity }) : [],
+    ),
+  );
   return (
     <>
       <SectionHead
@@ -150,10 +159,13 @@ export const ResultNow = ({
                 row={row}
                 text={texts[i] ?? ''}
                 isAlert={isAlert}
-                isCritical={severity === 'critical'}
+                unit={unit}
+                isCritical={
+                  severity === 'critical' || criticalOnes.has(labelText({ ...row.labels, severity }))
+                }
               />
             ))}
-            {quiet.length > QUIET_SHOWN && <QuietRow rows={quiet} />}
+            {quiet.length > QUIET_SHOWN && <QuietRow rows={quiet} unit={unit} />}
           </tbody>
         </table>
       )}

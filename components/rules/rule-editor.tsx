@@ -13,14 +13,16 @@ import { useTranslations } from '#components/translations.tsx';
 import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
+import { quantityOf } from '#lib/model/rules/quantity.ts';
 import { request } from '#lib/view/client/http.ts';
-import { conditionOf } from '#lib/view/rule-builder/condition.ts';
 
 import { Backtest } from './backtest.tsx';
 import { RuleBuilder } from './builder/rule-builder.tsx';
 import { draftOf, errorsOf } from './draft.ts';
+import type { RuleForm } from './draft.ts';
 import { Expression } from './expression.tsx';
 import { GroupLine } from './group-settings.tsx';
+import { MessagePreview } from './message-preview.tsx';
 import { NotifyField } from './notify-field.tsx';
 import { overridesOf } from './overrides/override-form.ts';
 import { Overrides } from './overrides/overrides.tsx';
@@ -30,6 +32,7 @@ import { RuleHealth } from './rule-health.tsx';
 import { RuleHead } from './rule-head.tsx';
 import { RuleHistory } from './rule-history.tsx';
 import { BacktestSentence, RuleResult } from './rule-preview.tsx';
+import { RuleSentence } from './rule-sentence.tsx';
 import { RuleTabs, TABS } from './rule-tabs.tsx';
 import type { Tab } from './rule-tabs.tsx';
 import { RuleTests } from './rule-tests.tsx';
@@ -37,6 +40,7 @@ import { RuleYaml } from './rule-yaml.tsx';
 import { SaveDialog } from './save-dialog.tsx';
 import { useGroup } from './use-group.ts';
 import { usePreview } from './use-preview.ts';
+import { useResults } from './use-results.ts';
 import { useRuleForm } from './use-rule-form.ts';
 import { useTests } from './use-tests.ts';
 
@@ -68,7 +72,7 @@ const tabsOf = (rule: RuleDto | null, readOnly: boolean): Tab[] =>
 export const RuleEditor = ({
   rule,
   template,
-  expr,
+  first,
   receiverForms,
   onChanged,
   onEdited,
@@ -77,8 +81,8 @@ export const RuleEditor = ({
   rule: RuleDto | null;
   /** What a new rule is copied from. */
   template: RuleDto | null;
-  /** The expression that a new rule begins with. */
-  expr: string;
+  /** What a new rule begins with otherwise. */
+  first: RuleForm;
   receiverForms: readonly ReceiverFormDto[];
   onChanged: () => void;
   /** Called with whether there are unsaved changes. */
@@ -95,7 +99,7 @@ export const RuleEditor = ({
   const { form, isDirty, change, rewrite, discard, forget, rewrites } = useRuleForm(
     rule,
     template,
-    expr,
+    first,
     isLocked,
     onEdited,
   );
@@ -105,8 +109,8 @@ export const RuleEditor = ({
   const draft = draftOf(form);
   const group = useGroup(draft.folder, draft.group, readOnly ? rule : null);
   const overrides = rule?.builtin && overridesOf(form.overrides);
-  const isComplete = form.expr.trim() !== '' && conditionOf(form.expr)?.threshold !== '';
-  const previewed = usePreview(isComplete ? { ...draft, overrides } : null, group.settings, spanMs, now);
+  const previewed = useResults(draft, overrides, group.settings, spanMs, now);
+  const { isComplete } = previewed;
   const savedDraft = rule !== null && isDirty && rule.kind === 'alert' ? rule : null;
   const before = usePreview(savedDraft, group.settings, spanMs, now);
   const tested = useTests(draft, rule?.id ?? null, group.settings);
@@ -128,7 +132,7 @@ export const RuleEditor = ({
   const direct = useSubmit(async () =>
     saved(
       await (rule === null || overrides === undefined
-        ? request('post /api/rules', { body: draft })
+        ? group.setUp().then(() => request('post /api/rules', { body: draft }))
         : request('put /api/rules/{rule}/overrides', {
             rule: rule.id,
             body: { overrides },
@@ -149,9 +153,11 @@ export const RuleEditor = ({
           isDirty={isDirty}
           change={change}
         >
+          {form.kind === 'alert' && <RuleSentence draft={draft} rule={rule} overrides={overrides} />}
           {form.kind === 'alert' && (
             <BacktestSentence
               draft={previewed.preview}
+              critical={previewed.critical}
               saved={before.preview}
               spanMs={spanMs}
               intervalMs={group.settings.intervalMs}
@@ -187,10 +193,13 @@ export const RuleEditor = ({
           <div role="tabpanel" id="rule-panel" aria-labelledby={`tab-${tab}`}>
             {tab === 'rule' && (
               <>
-                {!readOnly && form.kind === 'alert' && <RuleBuilder form={form} change={rewrite} />}
+                {!readOnly && form.kind === 'alert' && (
+                  <RuleBuilder form={form} group={group.settings} change={rewrite} />
+                )}
                 {rule?.builtin && (
                   <Overrides
                     builtin={rule.builtin}
+                    unit={quantityOf(rule).unit}
                     forms={form.overrides}
                     onChange={isLocked ? null : (next) => change({ overrides: next })}
                   />
@@ -244,21 +253,20 @@ export const RuleEditor = ({
           </div>
         </section>
         <section className="min-w-0" aria-label={t('ui.rules.result')}>
-          {!isComplete && <p className="text-ink-2">{t('builder.hint')}</p>}
-          <RuleResult
-            kind={form.kind}
-            severity={draft.labels.severity ?? ''}
-            expr={form.expr}
-            previewed={previewed}
-            spanMs={spanMs}
-            now={now}
-          />
+          <RuleResult draft={draft} results={previewed} spanMs={spanMs} now={now} />
+          {!readOnly && form.kind === 'alert' && draft.name !== '' && previewed.preview !== undefined && (
+            <MessagePreview
+              draft={{ ...draft, labels: { ...group.settings.labels, ...draft.labels } }}
+              series={previewed.preview.now}
+            />
+          )}
         </section>
       </div>
       <Backtest
         kind={form.kind}
         severity={draft.labels.severity ?? ''}
         draft={previewed.preview}
+        critical={previewed.critical}
         saved={before.preview}
         version={rule?.version ?? 0}
         spanMs={spanMs}

@@ -6,6 +6,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { MISSING_DATA_POLICIES } from '#lib/model/alerts/rule-annotations.ts';
 
+import { HoursField } from './builder/hours-field.tsx';
 import { EMPTY_FORM } from './draft.ts';
 import type { RuleForm } from './draft.ts';
 
@@ -43,7 +44,7 @@ export const RuleFields = ({
   const t = useTranslations();
   const isAlert = form.kind === 'alert';
   const textField = (
-    field: Exclude<keyof RuleForm, 'enabled' | 'kind' | 'tests' | 'overrides'>,
+    field: Exclude<keyof RuleForm, 'enabled' | 'kind' | 'tests' | 'overrides' | 'hours' | 'isCriticalAlways'>,
     code: MessageCode,
   ) => {
     const error = errors[field];
@@ -85,7 +86,14 @@ export const RuleFields = ({
             </Field>
             {notify}
           </div>
-          <TextField {...textField('summary', 'ui.rules.summary')} isMono={false} />
+          {!readOnly && (
+            <HoursField form={form} error={errors.hours && t('builder.hours-wrong')} change={change} />
+          )}
+          <TextField
+            {...textField('summary', 'ui.rules.summary')}
+            isMono={false}
+            placeholder={readOnly ? '' : t('builder.own-summary')}
+          />
         </>
       )}
       <details

@@ -17,7 +17,9 @@ export const RuleHealth = ({ rule }: { rule: RuleDto }) => {
         {t('ui.rules.failed-with')} <span className="font-mono text-12 wrap-anywhere">{error}</span>
       </p>
     );
-  if (warning !== undefined) return <p className="mt-1 wrap-anywhere text-suspect-ink">{warning}</p>;
+  // The result of the rule reports a threshold out of reach.
+  if (warning?.isUnreachable === false)
+    return <p className="mt-1 wrap-anywhere text-suspect-ink">{warning.text}</p>;
   if (evaluatedAt === null || now === 0) return null;
   const agoMs = wholeSeconds(now - Date.parse(evaluatedAt));
   return (

@@ -1,146 +1,50 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { Fragment, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 
-import { useIsReadOnly, useRights } from '#components/accounts/rights.tsx';
+import { useRights } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { Marked } from '#components/marks/glyphs.tsx';
-import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { Failure } from '#components/shell/failure.tsx';
-import { ruleHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link, useHref } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
-import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
-import type { MessageCode } from '#lib/messages/message.ts';
-import type { RuleDto, RulesDto } from '#lib/alerting/rules/api/schema.ts';
+import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
-import { formatDuration } from '#lib/model/time.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { BulkBar } from './bulk-bar.tsx';
 import { GroupDialog, useGroupText } from './group-settings.tsx';
 import { ImportDialog } from './import-dialog.tsx';
 import { groupTitle } from './label-text.ts';
+import { RuleRow, Select, stateOf } from './rule-row.tsx';
+import type { Listed } from './rule-row.tsx';
 import { RulesNav } from './rules-nav.tsx';
 import { BULK_ACTIONS, useBulk } from './use-bulk.ts';
 import type { Bulk } from './use-bulk.ts';
+import { useSentence } from './use-sentence.ts';
 import { useWarnings } from './use-warnings.ts';
 
-type Listed = RuleDto & { readonly warning: string | undefined };
 type Group = Omit<RulesDto['groups'][number], 'rules'> & { readonly rules: Listed[] };
 
-interface State {
-  readonly glyph: GlyphName;
-  readonly code: MessageCode;
-  readonly ink: string;
-}
-
-/** The most severe current state of a rule. */
-const stateOf = (rule: Listed): State => {
-  if (!rule.enabled) return { glyph: 'suppressed', code: 'ui.rules.state.off', ink: 'text-ink-3' };
-  if (rule.health === 'err')
-    return { glyph: 'critical', code: 'ui.rules.state.failed', ink: 'text-down-ink' };
-  if (rule.alerts.firing > 0)
-    return rule.labels.severity === 'critical'
-      ? { glyph: 'critical', code: 'ui.rules.state.firing', ink: 'text-down-ink' }
-      : { glyph: 'warning', code: 'ui.rules.state.firing', ink: 'text-suspect-ink' };
-  if (rule.alerts.pending > 0)
-    return { glyph: 'pending', code: 'ui.rules.state.pending', ink: 'text-suspect-ink' };
-  if (rule.warning !== undefined && rule.source !== 'builtin')
-    return { glyph: 'unknown', code: 'ui.rules.state.no-data', ink: 'text-suspect-ink' };
-  if (rule.kind === 'record' && rule.health === 'ok')
-    return { glyph: 'up', code: 'ui.rules.state.recorded', ink: 'text-ok-ink' };
-  return rule.health === 'ok'
-    ? { glyph: 'up', code: 'ui.rules.state.quiet', ink: 'text-ok-ink' }
-    : { glyph: 'unknown', code: 'ui.rules.state.unknown', ink: 'text-unknown-ink' };
-};
-
-/** Selects rules; absent if the reader can't change them. */
-const Select = ({ name, rules, bulk }: { name: string; rules: readonly RuleDto[]; bulk: Bulk }) => {
-  const t = useTranslations();
-  const isReadOnly = useIsReadOnly();
-  const ids = rules.map(({ id }) => id);
-  return isReadOnly ? null : (
-    <label className="relative z-10 mr-1 grid size-6 shrink-0 place-items-center self-center">
-      <input
-        type="checkbox"
-        className="scroll-mb-32 accent-accent"
-        aria-label={t('ui.rules.bulk.select', { name })}
-        checked={ids.every(bulk.isSelected)}
-        onChange={() => bulk.toggle(ids)}
-      />
-    </label>
-  );
-};
-
-const Row = ({ rule, bulk }: { rule: Listed; bulk: Bulk }) => {
-  const t = useTranslations();
-  const { now, since } = useTimes();
-  const { glyph, code, ink } = stateOf(rule);
-  const { severity = '–', owner = '–' } = { ...rule.settings.labels, ...rule.labels };
-  const count = rule.alerts.firing || rule.alerts.pending;
-  const why = rule.error ?? rule.warning;
-  const isTuned = [...(rule.overrides ?? []), ...(rule.builtin?.given ?? [])].length > 0;
-  return (
-    <Fragment>
-      <tr className={`relative ${why === undefined ? '' : 'has-why'}`} data-rule={rule.name}>
-        <td>
-          <span className="flex items-center">
-            <Select name={rule.name} rules={[rule]} bulk={bulk} />
-            <Marked glyph={glyph} ink={ink} word={t(code)}>
-              {count > 0 && <span className="font-normal"> {count}</span>}
-            </Marked>
-          </span>
-        </td>
-        <td>
-          <Link
-            href={ruleHref(rule.id)}
-            data-id={rule.id}
-            className="scroll-mb-32 font-head underline-offset-2 after:absolute after:inset-0 hover:underline"
-          >
-            {rule.name}
-          </Link>
-          {isTuned && <span className="tag ml-2">{t('overrides.tuned')}</span>}
-          {rule.kind === 'record' && <span className="tag ml-2">{t('ui.rules.kind.record')}</span>}
-        </td>
-        <td
-          className="wide max-w-[560px] overflow-hidden font-mono text-12 text-ellipsis text-ink-2"
-          title={rule.expr}
-        >
-          {rule.expr}
-        </td>
-        <td className="num">{rule.kind === 'record' ? '–' : formatDuration(rule.forMs)}</td>
-        <td className="wide">{severity}</td>
-        <td className="wide">{owner}</td>
-        <td className="num wide text-ink-2">
-          {rule.evaluatedAt === null || now === 0 ? '–' : since(rule.evaluatedAt)}
-        </td>
-      </tr>
-      {why !== undefined && (
-        <tr className="why">
-          <td colSpan={7}>
-            <span
-              className={`wrap-anywhere ${rule.error === null ? 'text-suspect-ink' : 'font-mono text-down-ink'}`}
-            >
-              {why}
-            </span>
-          </td>
-        </tr>
-      )}
-    </Fragment>
-  );
-};
-
-const GroupTable = ({ group, bulk, onChanged }: { group: Group; bulk: Bulk; onChanged: () => void }) => {
+const GroupTable = ({
+  group,
+  bulk,
+  showsExpr,
+  onChanged,
+}: {
+  group: Group;
+  bulk: Bulk;
+  showsExpr: boolean;
+  onChanged: () => void;
+}) => {
   const t = useTranslations();
   const groupText = useGroupText();
   const now = useNow();
@@ -179,17 +83,16 @@ const GroupTable = ({ group, bulk, onChanged }: { group: Group; bulk: Bulk; onCh
       </div>
       <Table
         columns={[
-          ['ui.state', 'w-44'],
+          ['ui.state', 'sm:w-44'],
           'ui.rules.name',
-          ['ui.rules.expr', 'wide'],
-          ['ui.rules.for', 'num'],
+          ['ui.rules.condition', 'wide'],
           ['ui.rules.severity', 'wide'],
           ['ui.rules.owner', 'wide'],
           ['ui.rules.evaluated', 'num wide'],
         ]}
       >
         {group.rules.map((rule) => (
-          <Row key={rule.id} rule={rule} bulk={bulk} />
+          <RuleRow key={rule.id} rule={rule} bulk={bulk} showsExpr={showsExpr} />
         ))}
       </Table>
       {editing && (
@@ -216,6 +119,7 @@ const useFound = (search: string) => {
     return matchesAll(search, [
       rule.name,
       rule.expr,
+      rule.sentence ?? '',
       groupTitle(rule.folder, rule.group),
       t(stateOf(rule).code),
       ...Object.entries(labels).map(([name, value]) => `${name}="${value}"`),
@@ -228,6 +132,8 @@ export const RuleList = () => {
   const t = useTranslations();
   const { data, error, refresh } = useRead(address('/api/rules'), 5000);
   const [word, setWord] = useState('');
+  const [showsExpr, setShowsExpr] = useState(false);
+  const sentenceOf = useSentence();
   const warnings = useWarnings();
   const isFound = useFound(word);
   const field = useRef<HTMLInputElement>(null);
@@ -243,7 +149,9 @@ export const RuleList = () => {
   const groups = (data?.groups ?? [])
     .map((group) => ({
       ...group,
-      rules: group.rules.map((rule) => ({ ...rule, warning: warnings.get(rule.id) })).filter(isFound),
+      rules: group.rules
+        .map((rule) => ({ ...rule, warning: warnings.get(rule.id), sentence: sentenceOf(rule) }))
+        .filter(isFound),
     }))
     .filter((group) => group.rules.length > 0)
     .toSorted(
@@ -292,6 +200,14 @@ export const RuleList = () => {
           value={word}
           onChange={(event) => setWord(event.target.value)}
         />
+        <label className="flex min-h-8 items-center gap-2">
+          <input
+            type="checkbox"
+            checked={showsExpr}
+            onChange={({ target }) => setShowsExpr(target.checked)}
+          />
+          {t('ui.rules.show-expr')}
+        </label>
         {!isPast && isEditor && <span className="note wide">{t('ui.rules.bulk.keys')}</span>}
       </div>
       <Failure message={error?.message} className="mb-4" />
@@ -310,6 +226,7 @@ export const RuleList = () => {
           key={`${group.source} ${group.file ?? group.folder}\n${group.name}`}
           bulk={bulk}
           group={group}
+          showsExpr={showsExpr}
           onChanged={refresh}
         />
       ))}

@@ -10,9 +10,9 @@ import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { ReceiverFormDto } from '#lib/alerting/receivers/api/schema.ts';
 import { ApiError } from '#lib/view/client/http.ts';
-import { alertExprFor } from '#lib/view/rule-builder/condition.ts';
 
 import { RuleEditor } from './rule-editor.tsx';
+import { formFor } from './suggestions.ts';
 
 const REFRESH_MS = 5000;
 
@@ -54,14 +54,13 @@ export const RulePage = ({
   if (error !== undefined && (isPast || data === undefined)) return <Failed error={error} />;
   if (wanted !== null && data?.id !== wanted) return <div className="skeleton h-64" />;
   const rule = isNew ? null : (data ?? null);
-  const query = options.get('query')?.trim();
-  const expr = query ? alertExprFor(query) : (options.get('expr') ?? '');
+  const first = formFor(options);
   return (
     <RuleEditor
-      key={rule === null ? `new ${from ?? expr}` : `${rule.id} ${rule.version} ${text ?? ''}`}
+      key={rule === null ? `new ${from ?? first.expr}` : `${rule.id} ${rule.version} ${text ?? ''}`}
       rule={rule}
       template={isNew && from !== null ? (data ?? null) : null}
-      expr={expr}
+      first={first}
       onChanged={refresh}
       onEdited={setEdited}
       receiverForms={receiverForms}

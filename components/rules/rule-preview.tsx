@@ -2,49 +2,89 @@ import dynamic from 'next/dynamic';
 
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Failure } from '#components/shell/failure.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useText, useTranslations } from '#components/translations.tsx';
 import type { PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
-import { comparedPart } from '#lib/view/query/parts.ts';
+import { basicUnitOf } from '#lib/dashboards/units.ts';
+import { comparedPart } from '#lib/model/rules/comparison.ts';
+import { quantityOf } from '#lib/model/rules/quantity.ts';
+import { scaleOf } from '#lib/model/units/scales.ts';
 
+import { SignalSetup } from './builder/signal-setup.tsx';
 import { ResultNow } from './result-now.tsx';
-import type { Previewed } from './use-preview.ts';
+import type { Results } from './use-results.ts';
 
 const ResultChart = dynamic(() => import('./result-chart.tsx'), {
   ssr: false,
   loading: () => <div className="skeleton h-40" />,
 });
 
+/** Why a rule may never fire. A percentage above 100 is only suspect: a process may use 200% of a CPU. */
+const Cautions = ({ draft, preview }: { draft: RuleDraftDto; preview: PreviewDto }) => {
+  const t = useTranslations();
+  const write = useText();
+  const { unit } = quantityOf(draft);
+  const all = 100 / scaleOf(unit).factor;
+  const { op = '', value = 0 } = preview.limit ?? {};
+  const isSuspect =
+    unit.startsWith('percent') &&
+    op.startsWith('>') &&
+    (value > all || (value === all && op === '>')) &&
+    preview.series.every(({ points }) => points.every(([, each]) => (each ?? 0) <= all));
+  const [text = isSuspect ? t('builder.above-all') : undefined] = preview.unreachable.map(write);
+  return (
+    text !== undefined && (
+      <p role="alert" className="mb-2 font-strong text-suspect-ink" data-testid="unreachable">
+        {text}
+      </p>
+    )
+  );
+};
+
 /** The draft's result at the page's time, and its values over the range. */
 export const RuleResult = ({
-  kind,
-  severity,
-  previewed,
+  draft,
+  results,
   spanMs,
   now,
-  expr,
 }: {
-  kind: RuleDraftDto['kind'];
-  /** The draft's `severity` label. */
-  severity: string;
-  previewed: Previewed;
-  expr: string;
+  draft: RuleDraftDto;
+  results: Results;
   spanMs: number;
   now: number;
 }) => {
-  const { preview, error } = previewed;
+  const t = useTranslations();
+  const { isComplete, values, critical, error } = results;
+  const { unit, subject } = quantityOf(draft);
+  const preview = isComplete ? results.preview : values;
   if (error !== null) return <Failure message={error} />;
-  if (preview === undefined) return null;
   return (
     <>
-      <ResultNow
-        kind={kind}
-        severity={severity}
-        preview={preview}
-        action={<EmbedButton panel="chart" query={comparedPart(expr)} />}
-      />
-      {preview.series.length > 0 && (
+      {!isComplete && (
+        <p className="text-ink-2">{t(draft.expr === '' ? 'builder.hint' : 'builder.hint-threshold')}</p>
+      )}
+      {preview !== undefined && <Cautions draft={draft} preview={preview} />}
+      {preview !== undefined && (isComplete || preview.now.length === 0) && (
+        <ResultNow
+          kind={draft.kind}
+          severity={draft.labels.severity ?? ''}
+          unit={unit}
+          preview={preview}
+          critical={critical}
+          action={<EmbedButton panel="chart" query={comparedPart(draft.expr)} unit={basicUnitOf(unit)} />}
+        />
+      )}
+      {subject?.kind === 'signal' && preview?.missing[0]?.code.startsWith('rule.needs.') && (
+        <SignalSetup subject={subject} />
+      )}
+      {preview !== undefined && preview.series.length > 0 && (
         <div className="mt-2">
-          <ResultChart preview={preview} from={now - spanMs} to={now} />
+          <ResultChart
+            preview={preview}
+            critical={critical?.limit ?? null}
+            unit={unit}
+            from={now - spanMs}
+            to={now}
+          />
         </div>
       )}
     </>
@@ -54,11 +94,14 @@ export const RuleResult = ({
 /** How often the draft would have fired, which is the first thing to know about a change. */
 export const BacktestSentence = ({
   draft,
+  critical,
   saved,
   spanMs,
   intervalMs,
 }: {
   draft: PreviewDto | undefined;
+  /** Past its critical threshold, if it has one. */
+  critical: PreviewDto | undefined;
   /** Undefined if there is no saved rule or it is identical. */
   saved: PreviewDto | undefined;
   spanMs: number;
@@ -69,6 +112,9 @@ export const BacktestSentence = ({
   return (
     <p className="lede mt-1 min-h-[21px]" data-testid="backtest-sentence">
       {draft !== undefined && <b>{t('ui.rules.backtest-fired', { count: draft.fired, spanMs })}</b>}{' '}
+      {draft !== undefined &&
+        critical !== undefined &&
+        t('ui.rules.backtest-critical', { count: critical.fired })}{' '}
       {draft !== undefined && saved !== undefined && t('ui.rules.backtest-was', { count: saved.fired })}{' '}
       {draft !== undefined &&
         draft.evaluatedEveryMs > intervalMs &&

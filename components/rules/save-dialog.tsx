@@ -3,13 +3,36 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { RuleDraftDto, RuleDto, RuleTestsDto } from '#lib/alerting/rules/api/schema.ts';
+import { MISSING_DATA, withoutSettings } from '#lib/model/alerts/rule-annotations.ts';
+import { quantityOf } from '#lib/model/rules/quantity.ts';
 import { request } from '#lib/view/client/http.ts';
 
+import { draftOf, formOf } from './draft.ts';
 import { TestsPassed } from './rule-tests.tsx';
 import { useYaml } from './rule-yaml.tsx';
+import { useSentence } from './use-sentence.ts';
 import { VersionDiff } from './yaml-diff.tsx';
 
-/** Shows the changes line by line before they are saved. */
+/** What the sentence of a rule doesn't say. */
+const unsaid = (rule: RuleDraftDto): string => {
+  const {
+    expr: _expr,
+    forMs: _forMs,
+    labels: { cluster: _cluster, ...labels },
+    annotations,
+    ...others
+  } = rule;
+  const { comparison, subject } = quantityOf(rule);
+  return JSON.stringify([
+    others,
+    subject?.kind === 'signal' ? null : comparison?.query,
+    labels,
+    withoutSettings(annotations),
+    annotations[MISSING_DATA],
+  ]);
+};
+
+/** Shows the changes before they are saved: in words, and line by line. */
 export const SaveDialog = ({
   draft,
   saved,
@@ -27,6 +50,10 @@ export const SaveDialog = ({
   const t = useTranslations();
   const before = useYaml(saved);
   const after = useYaml(draft);
+  const sentenceOf = useSentence();
+  const [was, becomes] = [sentenceOf(saved), sentenceOf(draft)];
+  const isSaid =
+    was !== null && becomes !== null && was !== becomes && unsaid(draftOf(formOf(saved))) === unsaid(draft);
   const ready = after !== undefined && before !== undefined;
   const { error, isBusy, submit } = useSubmit(async () =>
     onSaved(await request('put /api/rules/{rule}', { rule: saved.id, body: draft, version: saved.version })),
@@ -40,14 +67,32 @@ export const SaveDialog = ({
           if (ready) submit(event);
         }}
       >
-        {ready ? (
-          <VersionDiff
-            before={{ yaml: before, tests: saved.tests }}
-            after={{ yaml: after, tests: draft.tests }}
-          />
-        ) : (
-          <div className="skeleton h-40" />
+        {becomes !== null && (
+          <dl
+            className="grid grid-cols-[auto_minmax(0,1fr)] items-baseline gap-x-3 gap-y-1 wrap-anywhere"
+            data-testid="review"
+          >
+            {was !== null && was !== becomes && (
+              <>
+                <dt className="note">{t('builder.before')}</dt>
+                <dd className="text-ink-2">{was}</dd>
+              </>
+            )}
+            <dt className="note">{t(was === becomes ? 'builder.still' : 'builder.after')}</dt>
+            <dd className="font-strong">{becomes}</dd>
+          </dl>
         )}
+        <details open={!isSaid} className="min-w-0">
+          <summary className="mb-2 cursor-pointer text-ink-2">{t('builder.diff')}</summary>
+          {ready ? (
+            <VersionDiff
+              before={{ yaml: before, tests: saved.tests }}
+              after={{ yaml: after, tests: draft.tests }}
+            />
+          ) : (
+            <div className="skeleton h-40" />
+          )}
+        </details>
         {tests !== null && <TestsPassed tests={tests} />}
         <Button type="submit" className="primary justify-self-start" aria-disabled={!ready || isBusy}>
           {t('ui.rules.save')}

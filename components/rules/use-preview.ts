@@ -6,7 +6,7 @@ import type {
   PreviewRequestDto,
   RuleDraftDto,
 } from '#lib/alerting/rules/api/schema.ts';
-import { MISSING_DATA, RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
+import { CRITICAL_THRESHOLD, MISSING_DATA, RESOLVE_WHEN, UNIT } from '#lib/model/alerts/rule-annotations.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 
 import type { ExprFault } from '#components/promql/promql-field.tsx';
@@ -14,6 +14,7 @@ import type { ExprFault } from '#components/promql/promql-field.tsx';
 const REFRESH_MS = 10_000;
 const POINTS = 600;
 const MIN_STEP_MS = 5000;
+const ASKED: ReadonlySet<string> = new Set([RESOLVE_WHEN, MISSING_DATA, CRITICAL_THRESHOLD, UNIT]);
 
 type Draft = RuleDraftDto & Pick<PreviewRequestDto, 'overrides'>;
 
@@ -43,9 +44,7 @@ const requestOf = (
   forMs: draft.forMs,
   keepFiringForMs: draft.keepFiringForMs,
   labels: { ...group.labels, ...draft.labels },
-  annotations: Object.fromEntries(
-    Object.entries(draft.annotations).filter(([name]) => name === RESOLVE_WHEN || name === MISSING_DATA),
-  ),
+  annotations: Object.fromEntries(Object.entries(draft.annotations).filter(([name]) => ASKED.has(name))),
   from: new Date(end - spanMs).toISOString(),
   to: new Date(end).toISOString(),
   stepMs: Math.max(MIN_STEP_MS, Math.ceil(spanMs / POINTS / 1000) * 1000),

@@ -5,6 +5,7 @@ import { useDraft } from '#components/shell/use-draft.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
+import { useLagUnit } from './builder/use-lag-unit.ts';
 import { EMPTY_FORM, formOf } from './draft.ts';
 import type { RuleForm } from './draft.ts';
 import { withExpr } from './suggestions.ts';
@@ -24,21 +25,21 @@ const copyOf = (rule: RuleDto): RuleForm => {
  * The form of a rule while it is edited.
  * @param rule null for a new rule
  * @param template what a new rule is copied from
- * @param expr the expression of a new rule without a template
+ * @param first the form of a new rule without a template
  * @param onEdited called with whether there are unsaved changes
  */
 export const useRuleForm = (
   rule: RuleDto | null,
   template: RuleDto | null,
-  expr: string,
+  first: RuleForm,
   isLocked: boolean,
   onEdited: (isEdited: boolean) => void,
 ) => {
   const t = useTranslations();
-  const fresh = template === null ? withExpr(EMPTY_FORM, expr, true) : copyOf(template);
+  const fresh = template === null ? first : copyOf(template);
   const start = rule === null ? fresh : formOf(rule);
   const { form, set, forget, isRestored } = useDraft(
-    isLocked ? null : `rule ${rule?.id ?? `new ${template?.id ?? expr}`}`,
+    isLocked ? null : `rule ${rule?.id ?? `new ${template?.id ?? first.expr}`}`,
     start,
   );
   const [rewrites, setRewrites] = useState(0);
@@ -51,8 +52,9 @@ export const useRuleForm = (
     change(part);
     setRewrites(rewrites + 1);
   };
+  const lagUnit = useLagUnit(form.expr);
   return {
-    form,
+    form: { ...form, unit: form.unit || lagUnit },
     /** Whether the form differs from the saved rule. */
     isDirty: rule === null || isUnsaved,
     change,

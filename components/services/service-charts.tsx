@@ -7,7 +7,7 @@ import { useNow } from '#components/shell/use-now.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { FAILING_SHARE, SERVICE_METRICS } from '#lib/model/service.ts';
 import { timeGrid } from '#lib/model/time-grid.ts';
-import { NO_UNITS } from '#lib/view/format/measure.ts';
+import { NO_UNITS } from '#lib/model/units/unit-of.ts';
 
 /** PromQL for a series of one service. */
 export const seriesOf = (metric: keyof typeof SERVICE_METRICS, id: string): string =>

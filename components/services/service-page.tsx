@@ -5,6 +5,7 @@ import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { CreateAlert } from '#components/rules/create-alert.tsx';
 import { PageFailure } from '#components/shell/failure.tsx';
 import { Headline, Lead } from '#components/shell/headline.tsx';
 import { SERVICES_HREF } from '#components/shell/hrefs.ts';
@@ -83,9 +84,10 @@ export const ServicePage = ({ id }: { id: string }) => {
       )}
       <div className="mt-3 flex flex-wrap gap-2 sm:pl-8">
         {isEditor && incoming.length > 0 && (
-          <Link href={`/rules/new?expr=${encodeURIComponent(rule)}`} className="btn">
-            {t('explore.make-rule')}
-          </Link>
+          <CreateAlert
+            chart={{ query: rule, unit: 'percentunit', title: t('services.chart-errors') }}
+            className="btn"
+          />
         )}
         <Link href={SERVICES_HREF} className="btn">
           {t('services.all')}

@@ -27,9 +27,11 @@ import type { WriteSettings } from './write-check-fields.tsx';
 
 export const EditTarget = ({
   target,
+  proposed,
   onSaved,
 }: {
   target: AddedTargetsDto['targets'][number];
+  proposed: WriteSettings;
   onSaved: () => void;
 }) => {
   const t = useTranslations();
@@ -44,7 +46,7 @@ export const EditTarget = ({
   const [keepMetrics, setKeepMetrics] = useState(target.keepMetrics);
   const [vantage, setVantage] = useState<Vantage>({});
   const [sensitivity, setSensitivity] = useState<Sensitivity>({});
-  const [write, setWrite] = useState<WriteSettings>({});
+  const [write, setWrite] = useState(proposed);
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
     target.hasCredentials ? undefined : {},

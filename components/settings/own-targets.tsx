@@ -4,7 +4,6 @@ import { useIsReadOnly } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
-import { DialogButton } from '#components/shell/dialog.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
@@ -15,7 +14,7 @@ import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { WatchAddress } from './add-address.tsx';
-import { EditTarget } from './edit-target.tsx';
+import { EditTargetButton } from './edit-target-button.tsx';
 import { TargetKind } from './target-kind.tsx';
 
 const UNDO_MS = 10_000;
@@ -110,17 +109,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                     {!isReadOnly && (
                       <td className="num">
                         <span className="inline-flex gap-2 max-sm:flex-col max-sm:py-2">
-                          <DialogButton label={t('ui.watch.edit')} title={title} shape="drawer">
-                            {(close) => (
-                              <EditTarget
-                                target={target}
-                                onSaved={() => {
-                                  close();
-                                  changed();
-                                }}
-                              />
-                            )}
-                          </DialogButton>
+                          <EditTargetButton target={target} onSaved={changed} />
                           <Button onClick={() => pause(id, !isPaused)}>
                             {t(isPaused ? 'ui.watch.resume' : 'ui.watch.pause')}
                           </Button>

@@ -58,7 +58,7 @@ test('an alert behind thousands of more urgent ones is named, counted and found'
   ]);
   assert.deepEqual([first.total, first.silenced], [3001, { s1: 1 }]);
   const found = list([...storm, rare], { limit: 10, filter: 'disk state=suppressed' });
-  assert.deepEqual(found.alerts, [{ status: rare, resolvedAt: null, clusters: [] }]);
+  assert.deepEqual(found.alerts, [{ status: rare, resolvedAt: null, clusters: [], subject: 'db' }]);
   assert.deepEqual([found.total, found.counts.critical], [1, 3000]);
   assert.equal(found.inhibitors.get('n7'), 'NodeDown');
 });

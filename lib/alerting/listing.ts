@@ -6,7 +6,7 @@ import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Titles } from '#lib/model/titles.ts';
 
-import { nodeClusters } from './node-clusters.ts';
+import { nodeClusters, subjectIn } from './node-clusters.ts';
 import type { Topology } from './node-clusters.ts';
 import { clusterOf } from './rules/cluster-label.ts';
 
@@ -17,6 +17,8 @@ export interface Listed {
   readonly resolvedAt: Ms | null;
   /** In a `Listing`: the clusters of its node, if it names none itself. */
   readonly clusters?: readonly ClusterId[] | undefined;
+  /** What it is about, if it is listed. */
+  readonly subject?: string | null | undefined;
 }
 
 export type ListedState = AlertStatus['state'] | 'resolved';
@@ -166,7 +168,11 @@ export const listAlerts = (
     ...countsOf(inScope),
     total: matching.length,
     names: namesOf(matching),
-    alerts: alerts.map((alert) => ({ ...alert, clusters: nodeClusters(projection, alert.status.labels) })),
+    alerts: alerts.map((alert) => ({
+      ...alert,
+      clusters: nodeClusters(projection, alert.status.labels),
+      subject: subjectIn(projection, alert.status.labels),
+    })),
     inhibitors: new Map(inhibitors.map(({ id, rule }) => [id, rule])),
   };
 };

@@ -1,5 +1,6 @@
 import { memberIndexOf } from '#lib/events/member-index.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import { subjectLabelOf, subjectOf } from '#lib/model/alerts/subject.ts';
 import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
@@ -25,4 +26,14 @@ export const nodeClusters = ({ clusters, nodes }: Topology, labels: Labels): Clu
       : all.filter((id) => clusters.get(id)?.members.some((member) => member.node === node));
   const ofNode = own.length > 0 ? own : all;
   return ofNode.length > 0 ? ofNode : of(labelOf(labels, 'instance'));
+};
+
+/** What an alert is about. The address of an exporter stands for the member that has it, unless several do. */
+export const subjectIn = (topology: Topology, labels: Labels): string | null => {
+  const subject = subjectOf(labels);
+  if (subjectLabelOf(labels) !== 'instance') return subject;
+  const [member, other] = (memberIndexOf(topology).get(subject ?? '') ?? [])
+    .flatMap((id) => topology.clusters.get(id)?.members ?? [])
+    .filter(({ node }) => topology.nodes.get(node)?.address === subject);
+  return member === undefined || other !== undefined ? subject : member.node;
 };

@@ -1,9 +1,10 @@
+import type { Reader } from '#lib/messages/unit-text.ts';
+import { unitText } from '#lib/messages/unit-text.ts';
+import { magnitudeOf } from '#lib/model/units/scales.ts';
 import { scaleLinear, scaleSymlog } from 'd3-scale';
 
 import type { Band } from './plot.ts';
 import type { Style } from './style.ts';
-import { magnitudeOf, unitText } from './units.ts';
-import type { Reader } from './units.ts';
 
 /** A vertical axis. */
 export interface Axis {

@@ -1,3 +1,4 @@
+import type { Reader } from '#lib/messages/unit-text.ts';
 import { join } from './combine.ts';
 import { isReduced } from './dashboard.ts';
 import type { Panel } from './dashboard.ts';
@@ -7,7 +8,6 @@ import { isList } from './panel-data.ts';
 import type { PanelData } from './panel-data.ts';
 import { readingsOf } from './readings.ts';
 import type { Cell } from './reducers.ts';
-import type { Reader } from './units.ts';
 
 /** Spreadsheets run a cell that begins like this, even in quotes. */
 const FORMULA = /^(?:\s*[=+\-@＝＋－＠]|[\t\r\n])/;

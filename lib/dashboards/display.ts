@@ -1,3 +1,5 @@
+import type { Reader } from '#lib/messages/unit-text.ts';
+import { unitText } from '#lib/messages/unit-text.ts';
 import { visible } from '#lib/messages/visible.ts';
 
 import type { Panel } from './dashboard.ts';
@@ -7,8 +9,7 @@ import { patternOf } from './pattern.ts';
 import type { Cell } from './reducers.ts';
 import { seriesText } from './source.ts';
 import type { Mapping, Override, Style, Tone } from './style.ts';
-import { unitIdOf, unitText } from './units.ts';
-import type { Reader } from './units.ts';
+import { unitIdOf } from './units.ts';
 import { fillPattern, fillText } from './variables.ts';
 import type { Choices } from './variables.ts';
 

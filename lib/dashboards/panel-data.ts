@@ -27,7 +27,7 @@ export interface PanelData<Answer extends Result = Result> {
   readonly fields: RegExp | null;
   readonly grid: TimeGrid;
   readonly isInstant: boolean;
-  readonly answers: readonly { readonly expr: string; readonly answer: Answer }[];
+  readonly answers: readonly { readonly expr: string; readonly ref: string; readonly answer: Answer }[];
   /** Of queries that failed while the others can stand alone. */
   readonly errors: readonly unknown[];
   /** How many series or lines of a query are shown if it has more. */
@@ -152,7 +152,7 @@ export const loadPanel = async <Answer extends Result>(
     fields: panel.fields === undefined ? null : patternOf(fillPattern(panel.fields, scope.choices)),
     grid: { from, to, stepMs },
     isInstant: questions.every(({ isInstant }) => isInstant),
-    answers: answers.map(({ expr, answer }) => ({ expr, answer })),
+    answers: answers.map(({ expr, ref, answer }) => ({ expr, ref, answer })),
     errors,
     cutAt: cut?.limit ?? null,
   };

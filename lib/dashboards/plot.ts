@@ -1,3 +1,4 @@
+import type { Reader } from '#lib/messages/unit-text.ts';
 import { valuesOn } from '#lib/model/time-grid.ts';
 
 import type { Panel } from './dashboard.ts';
@@ -6,7 +7,6 @@ import type { Shown, StyledField } from './display.ts';
 import { numberOf, timeField } from './frame.ts';
 import type { PanelData } from './panel-data.ts';
 import { sum } from './reducers.ts';
-import type { Reader } from './units.ts';
 
 type Values = readonly (number | null)[];
 

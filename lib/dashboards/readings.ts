@@ -1,3 +1,4 @@
+import type { Reader } from '#lib/messages/unit-text.ts';
 import { visible } from '#lib/messages/visible.ts';
 
 import { isReduced } from './dashboard.ts';
@@ -8,7 +9,6 @@ import { numberOf } from './frame.ts';
 import type { PanelData } from './panel-data.ts';
 import { isLast, reduce } from './reducers.ts';
 import type { Cell } from './reducers.ts';
-import type { Reader } from './units.ts';
 
 /** One number of a panel. */
 export interface Reading extends Shown {

@@ -205,6 +205,8 @@ export const AlertStatusSchema = z.object({
   /** The value at its last state change, and the threshold that it is compared with, such as `> 3`. */
   value: z.number().nullable(),
   limit: z.string().nullable(),
+  /** Of both; absent: none is known. */
+  unit: z.string().optional(),
   forMs: z.number(),
   /** The incident that it belongs to, if any. */
   incident: z.string().optional(),

@@ -8,6 +8,8 @@ const ChartSchema = z.object({
   unit: z.enum(UNITS).nullable(),
   /** Each value covers this long; null: it is that of its moment. */
   windowMs: z.number().nullable(),
+  /** What an alert on it compares: one series for each member, also where the chart sums them up. */
+  alertExpr: z.string(),
   /** `each` returns series with one label, which names them. The others return one series. */
   queries: z.array(
     z.object({ kind: z.enum(['each', 'highest', 'median', 'limit', 'lowest-limit']), expr: z.string() }),

@@ -47,6 +47,8 @@ const responseTime = (selector: string, filter = ''): KeyChart => ({
 });
 
 const is = (label: string, value: string): string => `${label}=${JSON.stringify(value)}`;
+const ofMembersOf = (cluster: string): string =>
+  ` and on (node) quorate_member_info{${is('cluster', cluster)}}`;
 const instanceIn = (values: readonly string[]): string =>
   `instance=~${JSON.stringify([...new Set(values)].map((value) => value.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|'))}`;
 
@@ -96,6 +98,7 @@ const chartsFor =
         title: textDto({ code: title, params: {} }, lang),
         unit,
         windowMs: each.includes(scope.window) ? windowMs : null,
+        alertExpr: each,
         queries,
       };
     });
@@ -113,9 +116,17 @@ export const nodeProfile = (node: Named, clusters: readonly Cluster[], view: Vie
     ({ members }) => members.find((each) => each.node === node.id)?.role !== 'sentinel',
   );
   const instances = instanceIn(instancesOf(node));
+  // The node of a check changes with its address, which a rule must outlast.
+  const [lasting] = draw(
+    clusters.flatMap(({ id, members }) => (members.length === 1 ? responseTime('', ofMembersOf(id)) : [])),
+    own,
+  );
   return {
     charts: [
-      ...draw([responseTime(`{${own}}`)], own),
+      ...draw([responseTime(`{${own}}`)], own).map((chart) => ({
+        ...chart,
+        alertExpr: (lasting ?? chart).alertExpr,
+      })),
       ...withData.flatMap(({ id, system }) =>
         draw(
           systemOf(system)?.charts?.filter(({ by }) => by === undefined) ?? [],
@@ -137,7 +148,7 @@ export const clusterProfile = (
 ): ProfileDto => {
   const draw = chartsFor(view, members.length);
   const own = is('cluster', id);
-  const ofMembers = ` and on (node) quorate_member_info{${own}}`;
+  const ofMembers = ofMembersOf(id);
   const scraped = (instances: readonly string[]): string =>
     members.length > MAX_LISTED || instances.length === 0 ? is('job', id) : instanceIn(instances);
   return {

@@ -7,8 +7,8 @@ import { Field } from '#components/marks/field.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { Matcher } from '#lib/model/series/matcher.ts';
-import { MATCH_OPS, selectorOf } from '#lib/view/rule-builder/condition.ts';
-import type { MetricSubject } from '#lib/view/rule-builder/condition.ts';
+import { AGGREGATIONS, MATCH_OPS, selectorOf } from '#lib/model/rules/condition.ts';
+import type { MetricSubject, Selection } from '#lib/model/rules/condition.ts';
 
 import { useLabelValues } from './use-label-values.ts';
 
@@ -89,44 +89,33 @@ const Filter = ({
   );
 };
 
-/** Any metric, with filters on its labels, as a value or a rate. */
-export const MetricFields = ({
-  subject,
+/** A metric with filters on its labels. The children stand beside its name. */
+const SelectionFields = ({
+  label,
+  selection: { metric, filters },
   onChange,
+  children,
 }: {
-  subject: MetricSubject;
-  onChange: (subject: MetricSubject) => void;
+  label: string;
+  selection: Selection;
+  onChange: (selection: Selection) => void;
+  children?: React.ReactNode;
 }) => {
   const t = useTranslations();
-  const { metric, filters, window } = subject;
   const selector = useDebounced(metric === '' ? null : selectorOf(metric));
   return (
-    <div className="col-span-full grid gap-2">
-      <div className="grid items-end gap-2 *:min-w-0 sm:grid-cols-[2fr_1fr_auto]">
+    <div className="grid gap-2" role="group" aria-label={label}>
+      <div
+        className={`grid items-end gap-2 *:min-w-0 ${children === undefined ? 'sm:grid-cols-[1fr_auto]' : 'sm:grid-cols-[2fr_1fr_auto]'}`}
+      >
         <Suggesting
-          label={t('builder.metric')}
+          label={label}
           value={metric}
           among={useLabelValues('__name__', '')}
-          // The value of a counter only grows.
-          onChange={(name) =>
-            onChange({
-              ...subject,
-              metric: name.trim(),
-              window: window || (name.endsWith('_total') ? '5m' : ''),
-            })
-          }
+          onChange={(name) => onChange({ metric: name.trim(), filters })}
         />
-        <Choice
-          label={t('builder.reading')}
-          value={window}
-          options={[...new Set([...WINDOWS, window])].map(
-            (each) => [each, each === '' ? t('builder.plain') : t('builder.rate', { window: each })] as const,
-          )}
-          onChange={(chosen) => onChange({ ...subject, window: chosen })}
-        />
-        <Button
-          onClick={() => onChange({ ...subject, filters: [...filters, { name: '', op: '=', value: '' }] })}
-        >
+        {children}
+        <Button onClick={() => onChange({ metric, filters: [...filters, { name: '', op: '=', value: '' }] })}>
           {t('builder.add-filter')}
         </Button>
       </div>
@@ -135,9 +124,88 @@ export const MetricFields = ({
           key={i}
           filter={filter}
           selector={selector}
-          onChange={(...next) => onChange({ ...subject, filters: filters.toSpliced(i, 1, ...next) })}
+          onChange={(...next) => onChange({ metric, filters: filters.toSpliced(i, 1, ...next) })}
         />
       ))}
+    </div>
+  );
+};
+
+interface Props {
+  readonly subject: MetricSubject;
+  readonly onChange: (subject: MetricSubject) => void;
+}
+
+const AggregationFields = ({ subject, onChange }: Props) => {
+  const t = useTranslations();
+  const { metric, filters, aggregation, by, whole } = subject;
+  const names = useLabelValues(null, useDebounced(metric === '' ? null : selectorOf(metric)));
+  return (
+    <div className="grid grid-cols-2 gap-x-3 *:min-w-0">
+      <Choice
+        label={t('builder.combine')}
+        value={whole === null ? aggregation : 'share'}
+        options={(['', ...AGGREGATIONS, 'share'] as const).map(
+          (how) => [how, t('builder.combined', { how })] as const,
+        )}
+        onChange={(how) =>
+          onChange(
+            how === 'share'
+              ? // The last filter usually picks the part, such as the errors among all requests.
+                { ...subject, aggregation: 'sum', whole: { metric, filters: filters.slice(0, -1) } }
+              : { ...subject, aggregation: how, by: how === '' ? [] : by, whole: null },
+          )
+        }
+      />
+      {aggregation !== '' && (
+        <Choice
+          label={t('builder.by')}
+          value={by.join(', ')}
+          options={[...new Set(['', ...names.filter((name) => /^(?!__)\w+$/.test(name)), by.join(', ')])].map(
+            (name) => [name, name || t('builder.by-none')] as const,
+          )}
+          onChange={(name) => onChange({ ...subject, by: name === '' ? [] : name.split(', ') })}
+        />
+      )}
+    </div>
+  );
+};
+
+/** Any metric, as a value or a rate, for each series or combined. */
+export const MetricFields = ({ subject, onChange }: Props) => {
+  const t = useTranslations();
+  const { metric, window, whole } = subject;
+  return (
+    <div className="col-span-full grid gap-2">
+      <SelectionFields
+        label={t('builder.metric')}
+        selection={subject}
+        // The value of a counter only grows.
+        onChange={(next) =>
+          onChange({
+            ...subject,
+            ...next,
+            window: window || (next.metric !== metric && next.metric.endsWith('_total') ? '5m' : ''),
+          })
+        }
+      >
+        <Choice
+          label={t('builder.reading')}
+          value={window}
+          options={[...new Set([...WINDOWS, window])].map(
+            (each) => [each, each === '' ? t('builder.plain') : t('builder.rate', { window: each })] as const,
+          )}
+          onChange={(chosen) => onChange({ ...subject, window: chosen })}
+        />
+      </SelectionFields>
+      <AggregationFields subject={subject} onChange={onChange} />
+      {whole !== null && (
+        <SelectionFields
+          label={t('builder.whole')}
+          selection={whole}
+          onChange={(next) => onChange({ ...subject, whole: next })}
+        />
+      )}
     </div>
   );
 };

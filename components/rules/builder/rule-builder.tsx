@@ -1,64 +1,80 @@
 import { useState } from 'react';
 
+import { useUnits } from '#components/explore/use-units.ts';
 import { Choice } from '#components/marks/choice.tsx';
-import { Field } from '#components/marks/field.tsx';
 import type { RuleForm } from '#components/rules/draft.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
-import { COMPARISONS, conditionOf, exprOf } from '#lib/view/rule-builder/condition.ts';
-import type { Condition, SignalSubject, Subject } from '#lib/view/rule-builder/condition.ts';
-import { SIGNAL_IDS, SIGNALS } from '#lib/view/rule-builder/signals.ts';
-import type { SignalId } from '#lib/view/rule-builder/signals.ts';
+import type { GroupSettingsDto } from '#lib/alerting/rules/api/schema.ts';
+import { hostNamed } from '#lib/model/clusters/place.ts';
+import { conditionOf, exprOf, selectorOf } from '#lib/model/rules/condition.ts';
+import type { Condition, MetricSubject, SignalSubject, Subject } from '#lib/model/rules/condition.ts';
+import { SIGNAL_IDS, SIGNALS } from '#lib/model/rules/signals.ts';
+import type { SignalId } from '#lib/model/rules/signals.ts';
+import { UNIT_IDS } from '#lib/model/units/scales.ts';
+import { unitOf } from '#lib/model/units/unit-of.ts';
 
 import { MetricFields } from './metric-fields.tsx';
+import { QuantityFields } from './quantity-fields.tsx';
+import { ThresholdFields } from './threshold-fields.tsx';
 import { useLabelValues } from './use-label-values.ts';
 
-const OP_WORDS = { '>': 'above', '>=': 'least', '<': 'below', '<=': 'most', '==': 'equal', '!=': 'unequal' };
 const ANY_METRIC: Condition = {
-  subject: { kind: 'metric', metric: '', filters: [], window: '' },
+  subject: { kind: 'metric', metric: '', filters: [], window: '', aggregation: '', by: [], whole: null },
   op: '>',
   threshold: '',
 };
 const FIRST_DURATION = '2m';
+/** What has lost its meaning when the rule measures something else. */
+const OTHER_QUANTITY = { quantity: '', unit: '', critical: '', recovery: '' };
 
 const Scope = ({ subject, onChange }: { subject: SignalSubject; onChange: (subject: Subject) => void }) => {
   const t = useTranslations();
   const nameOf = useNameOf();
   const { scope: label, listedBy } = SIGNALS[subject.signal];
-  const names = [...new Set(['', ...useLabelValues(label, listedBy), subject.scope])];
+  const { clusters } = useSnapshot();
+  const listed = useLabelValues(label, listedBy);
+  // A cluster without the write check can be chosen, to turn it on.
+  const others = SIGNALS[subject.signal].needs === 'write-check' ? clusters.map(({ id }) => id) : [];
+  const names = [...new Set(['', ...listed, ...others, subject.scope])];
+  const titled = (name: string): string => {
+    if (label !== 'instance') return label === 'cluster' ? nameOf(label, name) : name;
+    const host = hostNamed(name);
+    return nameOf('host', host) === host ? name : `${nameOf('host', host)} (${name})`;
+  };
   return (
     <Choice
       label={t('builder.of')}
       value={subject.scope}
-      options={names.map(
-        (name) =>
-          [name, (label === 'cluster' ? nameOf(label, name) : name) || t('builder.any', { label })] as const,
-      )}
+      options={names.map((name) => [name, titled(name) || t('builder.any', { label })] as const)}
       onChange={(scope) => onChange({ ...subject, scope })}
     />
   );
 };
 
-/** The condition of an alert as a sentence. It follows the expression, and is hidden for one that it can't state. */
+/** The condition of an alert as a sentence. It follows the expression. For one that it can't state, only what is set remains. */
 export const RuleBuilder = ({
   form,
+  group,
   change,
 }: {
   form: RuleForm;
+  group: GroupSettingsDto;
   change: (part: Partial<RuleForm>) => void;
 }) => {
   const t = useTranslations();
   const { clusters } = useSnapshot();
+  const units = useUnits();
   // An unfinished filter isn't in the expression yet.
   const [typed, setTyped] = useState<Condition | null>(null);
   const condition = typed !== null && exprOf(typed) === form.expr ? typed : conditionOf(form.expr);
   const isEmpty = form.expr.trim() === '';
-  if (condition === null && !isEmpty) return null;
   const { subject, op, threshold } = condition ?? ANY_METRIC;
-  const set = (part: Partial<Condition>): void => {
+  const set = (part: Partial<Condition>, others: Partial<RuleForm> = {}): void => {
     const next = { subject, op, threshold, ...part };
     setTyped(next);
     change({
+      ...others,
       expr: exprOf(next),
       ...(condition === null && form.forText === '0s' && { forText: FIRST_DURATION }),
     });
@@ -70,49 +86,61 @@ export const RuleBuilder = ({
   };
   const choose = (id: string): void => {
     const signal = SIGNAL_IDS.find((each) => each === id);
-    if (signal === undefined) return set(ANY_METRIC);
+    if (signal === undefined) return set(ANY_METRIC, OTHER_QUANTITY);
     const usual = SIGNALS[signal];
-    set({
-      subject: { kind: 'signal', signal, scope: scopeFor(signal) },
-      op: usual.op,
-      threshold: String(usual.threshold),
-    });
+    set(
+      {
+        subject: { kind: 'signal', signal, scope: scopeFor(signal) },
+        op: usual.op,
+        threshold: String(usual.threshold),
+      },
+      OTHER_QUANTITY,
+    );
+  };
+  const changeMetric = (next: MetricSubject, before: MetricSubject): void => {
+    const isOther =
+      next.metric !== before.metric ||
+      (next.window === '') !== (before.window === '') ||
+      (next.whole === null) !== (before.whole === null);
+    const declared = next.window === '' ? unitOf(selectorOf(next.metric), units) : null;
+    const unit =
+      next.whole !== null
+        ? 'percentunit'
+        : declared === null || declared === unitOf(next.metric)
+          ? ''
+          : UNIT_IDS[declared];
+    set({ subject: next }, isOther ? { quantity: '', unit } : {});
   };
   const chosen = condition === null ? 'none' : subject.kind === 'signal' ? subject.signal : subject.kind;
   return (
     <div className="mb-3 grid grid-cols-2 gap-x-3 gap-y-2 *:min-w-0" data-testid="rule-builder">
-      <Choice
-        label={t('builder.when')}
-        value={chosen}
-        options={[...new Set([...SIGNAL_IDS, 'metric', chosen] as const)].map(
-          (id) => [id, t(`builder.signal.${id}`)] as const,
-        )}
-        onChange={choose}
-      />
-      {subject.kind === 'signal' && <Scope subject={subject} onChange={(next) => set({ subject: next })} />}
+      {(condition !== null || isEmpty) && (
+        <Choice
+          label={t('builder.when')}
+          value={chosen}
+          options={[...new Set([...SIGNAL_IDS, 'metric', chosen] as const)].map(
+            (id) => [id, (id === 'query' && form.quantity) || t(`builder.signal.${id}`)] as const,
+          )}
+          onChange={choose}
+        />
+      )}
+      {subject.kind === 'signal' && (
+        <Scope subject={subject} onChange={(next) => set({ subject: next }, { unit: '' })} />
+      )}
       {chosen === 'metric' && subject.kind === 'metric' && (
-        <MetricFields subject={subject} onChange={(next) => set({ subject: next })} />
+        <MetricFields subject={subject} onChange={(next) => changeMetric(next, subject)} />
       )}
-      {condition !== null && (
-        <div className="col-span-full grid grid-cols-subgrid">
-          <Choice
-            label={t('builder.is')}
-            value={op}
-            options={COMPARISONS.map((each) => [each, t('builder.op', { op: OP_WORDS[each] })] as const)}
-            onChange={(next) => set({ op: next })}
-          />
-          <Field label={t('builder.threshold')}>
-            <input
-              className="field"
-              type="number"
-              step="any"
-              aria-invalid={threshold === ''}
-              value={threshold}
-              onChange={({ target }) => set({ threshold: target.value })}
-            />
-          </Field>
-        </div>
+      {subject.kind !== 'signal' && (condition !== null || form.quantity + form.unit !== '') && (
+        <QuantityFields form={form} change={change} />
       )}
+      <ThresholdFields
+        key={chosen}
+        form={form}
+        condition={condition}
+        group={group}
+        set={set}
+        change={change}
+      />
     </div>
   );
 };

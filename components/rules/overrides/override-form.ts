@@ -1,5 +1,6 @@
 import type { RuleOverrideDto } from '#lib/model/alerts/rule-override.ts';
-import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 
 /** An override as it is typed. Empty fields follow the rule. */
 export interface OverrideForm {
@@ -26,15 +27,15 @@ export const overrideFormOf = ({
 });
 
 export const hasWrongDuration = ({ forText }: OverrideForm): boolean =>
-  forText.trim() !== '' && parseDuration(forText.trim()) === null;
+  forText.trim() !== '' && parseSpan(forText) === null;
 
 /** Leaves out those that change nothing. */
 export const overridesOf = (forms: readonly OverrideForm[]): RuleOverrideDto[] =>
   forms.flatMap(({ clusters, forText, threshold, severity, receiver }) => {
-    const forMs = parseDuration(forText.trim());
+    const forMs = parseSpan(forText);
     const changes = {
       ...(forMs !== null && { forMs }),
-      ...(threshold !== '' && { threshold: Number(threshold) }),
+      ...(threshold !== '' && Number.isFinite(Number(threshold)) && { threshold: Number(threshold) }),
       ...(severity !== '' && { severity }),
       ...(receiver !== '' && { receiver }),
     };

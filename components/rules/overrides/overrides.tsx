@@ -4,6 +4,7 @@ import useSWR from 'swr';
 import { Button } from '#components/marks/button.tsx';
 import { Choice } from '#components/marks/choice.tsx';
 import { Field } from '#components/marks/field.tsx';
+import { QuantityField } from '#components/marks/quantity-field.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
@@ -57,7 +58,7 @@ const Override = ({
 }: {
   form: OverrideForm;
   /** What empty fields mean. */
-  usual: Pick<OverrideForm, 'forText' | 'threshold'>;
+  usual: Pick<OverrideForm, 'forText' | 'threshold'> & { readonly unit: string };
   note?: string;
   /** Absent: it can't be edited. */
   change?: ((part: Partial<OverrideForm>) => void) | undefined;
@@ -109,16 +110,13 @@ const Override = ({
           />
         </Field>
         {usual.threshold !== '' && (
-          <Field label={t('builder.threshold')}>
-            <input
-              className="field font-mono"
-              type="number"
-              step="any"
-              value={form.threshold}
-              placeholder={usual.threshold}
-              onChange={({ target }) => change?.({ threshold: target.value })}
-            />
-          </Field>
+          <QuantityField
+            label={t('builder.threshold')}
+            value={form.threshold}
+            unit={usual.unit}
+            usual={usual.threshold}
+            onChange={(threshold) => change?.({ threshold })}
+          />
         )}
         <Choice
           label={t('ui.rules.severity')}
@@ -145,10 +143,13 @@ const Override = ({
 /** Tunes a built-in rule, for all clusters and for some. */
 export const Overrides = ({
   builtin,
+  unit,
   forms,
   onChange,
 }: {
   builtin: Builtin;
+  /** Of its threshold. */
+  unit: string;
   forms: readonly OverrideForm[];
   /** Null: they can't be edited. */
   onChange: ((forms: readonly OverrideForm[]) => void) | null;
@@ -157,6 +158,7 @@ export const Overrides = ({
   const own = forms.some(({ clusters }) => clusters === null) ? forms : [FOR_ALL, ...forms];
   const general = [...builtin.given.map(overrideFormOf), ...own].filter(({ clusters }) => clusters === null);
   const usual = {
+    unit,
     forText: general.findLast(({ forText }) => forText !== '')?.forText ?? formatDuration(builtin.forMs),
     threshold:
       general.findLast(({ threshold }) => threshold !== '')?.threshold ?? String(builtin.threshold ?? ''),

@@ -42,7 +42,7 @@ export const readLinkedAlerts = async (
   return {
     alerts: alerts.map((alert) => ({
       ...alert,
-      where: nameOf('subject', alert.node ?? alert.cluster ?? alert.labels.instance ?? ''),
+      where: nameOf('subject', alert.subject ?? ''),
     })),
   };
 };

@@ -10,8 +10,10 @@ import { AT, choices, count, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
+import { limitInUnit, quantityText } from '#lib/messages/unit-text.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
 import { countTerms, MAX_FILTER_TERMS } from '#lib/model/alerts/alert-filter.ts';
+import { subjectOf } from '#lib/model/alerts/subject.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
@@ -66,16 +68,24 @@ const explainSilenced = (
  * Explains why an alert is in its current state.
  * @param inhibitor the name of the alert that inhibits it
  */
-const explain = (shown: Listed, silence: SilenceDraft | null, inhibitor: string | null, at: Ms): Text => {
+const explain = (
+  shown: Listed,
+  silence: SilenceDraft | null,
+  inhibitor: string | null,
+  at: Ms,
+  lang: Lang,
+): Text => {
   const { status, resolvedAt } = shown;
+  const { value, limit, unit = '' } = status;
   const state = stateOf(shown);
   const params = {
     expr: status.expr ?? status.rule,
-    value: status.value,
-    bound: status.limit,
+    value,
+    valueText: value === null ? null : quantityText(value, unit, lang),
+    bound: limit && limitInUnit(limit, unit, lang),
     sinceAt: iso(status.since),
   };
-  const limited = status.limit === null ? '' : '.limit';
+  const limited = limit === null ? '' : '.limit';
   const isExternal = status.generatorUrl !== undefined; // its expression and value aren't known here
   if (state === 'resolved')
     return message(isExternal ? 'alert.explain.external.resolved' : 'alert.explain.resolved', {
@@ -84,11 +94,7 @@ const explain = (shown: Listed, silence: SilenceDraft | null, inhibitor: string 
     });
   if (state === 'suppressed')
     return (status.silencedBy ?? []).length === 0
-      ? message('alert.explain.inhibited', {
-          expr: params.expr,
-          sinceAt: params.sinceAt,
-          source: visibleOrNull(inhibitor),
-        })
+      ? message('alert.explain.inhibited', { ...params, source: visibleOrNull(inhibitor) })
       : explainSilenced(silence, params);
   if (status.held !== undefined)
     return message(`alert.explain.${status.held.by}`, { ...params, sinceAt: iso(status.held.since) });
@@ -136,19 +142,25 @@ const alertDto = (
     cluster: clusterOf(status.labels),
     clusters: [...(shown.clusters ?? [])],
     node: status.labels.node ?? null,
+    subject: visibleOrNull(shown.subject ?? subjectOf(status.labels)),
     state,
     since: iso(status.since),
     firedAt: isoOrNull(status.firedAt),
     resolvedAt: isoOrNull(resolvedAt),
     value: status.value,
     limit: status.limit,
+    unit: visible(status.unit ?? ''),
+    expr: status.expr ?? null,
     forMs: status.forMs,
     incident: status.incident ?? null,
     silencedBy: [...(status.silencedBy ?? [])],
     silencedUntil: silence === null ? null : iso(silence.endsAt),
     inhibitedBy: status.inhibitedBy ?? null,
     acknowledgement: state === 'resolved' ? null : acknowledgementDto(status, at),
-    explain: textDto(explain(shown, silence, inhibitors.get(status.inhibitedBy ?? '') ?? null, at), lang),
+    explain: textDto(
+      explain(shown, silence, inhibitors.get(status.inhibitedBy ?? '') ?? null, at, lang),
+      lang,
+    ),
     fired24h: fired.get(status.id) ?? 0,
     notification:
       notification === null

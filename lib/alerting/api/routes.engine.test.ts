@@ -157,7 +157,8 @@ test('a receiver gets the alerts that its matchers select, in the format of Aler
   });
   const { counts, alerts } = await readAlerts('state=resolved');
   assert.deepEqual([counts.critical, counts.resolved, alerts.length], [1, 1, 1]);
-  assert.match(alerts[0]?.explain.text ?? '', /^last_over_time\(temperature\[5m\]\) > 30 was true from /);
+  assert.match(alerts[0]?.explain.text ?? '', /^Its condition was true from /);
+  assert.equal(alerts[0]?.expr, 'last_over_time(temperature[5m]) > 30');
   await eventually('the receiver knows', async () =>
     messages().some((message) =>
       message.alerts.some(({ status, labels }) => status === 'resolved' && labels.room === 'attic'),

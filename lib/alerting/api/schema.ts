@@ -29,6 +29,8 @@ export const AlertSchema = z.object({
   /** The clusters of its node, if it names none itself. A matcher of `cluster` selects it by them. */
   clusters: z.array(z.string()),
   node: z.string().nullable(),
+  /** What it is about: its node, or else its instance, service, cluster or the like. */
+  subject: z.string().nullable(),
   state: z.enum(['pending', 'firing', 'suppressed', 'resolved']),
   /** When its expression became true. */
   since: instant,
@@ -37,6 +39,10 @@ export const AlertSchema = z.object({
   value: z.number().nullable(),
   /** The threshold for the value, as in `> 3`. */
   limit: z.string().nullable(),
+  /** Of both, such as `s` or `percentunit`; empty: none is known. */
+  unit: z.string(),
+  /** Its rule's expression; null: it isn't known. */
+  expr: z.string().nullable(),
   forMs: z.number(),
   incident: z.string().nullable(),
   /** The ids of the silences that suppress it, and when the last of them ends. */
@@ -100,7 +106,7 @@ export type AlertNotificationsDto = z.infer<typeof AlertNotificationsSchema>;
 
 /** The alerts of a message that still fire. */
 export const LinkedAlertsSchema = z.object({
-  /** `where` is what people call its node, or else its cluster or instance. */
+  /** `where` is what people call its subject. */
   alerts: z.array(AlertSchema.extend({ where: z.string() })),
 });
 /** What the reader of a message does about its alerts. A silence needs an end. */

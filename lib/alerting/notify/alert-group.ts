@@ -50,9 +50,14 @@ export interface AlertChecks extends ResponseChecks {
   readonly isMuted: (alert: RoutedAlert, at: Ms) => boolean;
   /** Whether a maintenance explains it. Unlike a silence, that neither hides a resolution nor delays other alerts. */
   readonly isMaintained?: (alert: RoutedAlert, at: Ms) => boolean;
+  /** Whether its rule notifies only at other times. That acts like a maintenance. */
+  readonly isOutOfHours?: (alert: RoutedAlert, at: Ms) => boolean;
   /** Records what becomes of resolved alerts. */
   readonly resolutions?: Resolutions;
 }
+
+const isDeferred = (alert: RoutedAlert, { isMaintained, isOutOfHours }: AlertChecks, at: Ms): boolean =>
+  isMaintained?.(alert, at) === true || isOutOfHours?.(alert, at) === true;
 
 /** How long after its first alert a group is due. */
 export const firstWaitMs = ({ groupWaitMs, escalateAfterMs = 0 }: Route): Ms =>
@@ -108,8 +113,7 @@ export const audibleIn = (
   const reported = reportedIn([memory]);
   const isWanted = (alert: RoutedAlert): boolean =>
     alert.endsAt === null
-      ? checks.isMaintained?.(alert, at) !== true &&
-        (known.has(alert.id) || !isWithheld(route, alert, checks, at))
+      ? !isDeferred(alert, checks, at) && (known.has(alert.id) || !isWithheld(route, alert, checks, at))
       : reported.has(alert.id);
   return [...alerts.values()].filter((alert) => isWanted(alert) && !checks.isMuted(alert, at));
 };
@@ -132,7 +136,7 @@ export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
   const missed = Math.floor((at - memory.nextFlushAt) / route.groupIntervalMs);
   const regular = memory.nextFlushAt + (missed + 1) * route.groupIntervalMs;
   const isQuiet = (latestDelivery(memory)?.firing.length ?? 0) === 0;
-  if (isQuiet && alerts.size > 0 && alerts.values().every((alert) => checks.isMaintained?.(alert, at)))
+  if (isQuiet && alerts.size > 0 && alerts.values().every((alert) => isDeferred(alert, checks, at)))
     return Math.min(regular, at + Math.max(route.groupWaitMs, RECHECK_MS));
   if (route.escalateAfterMs === undefined || latestDelivery(memory) !== null) return regular;
   const escalations = Array.from(alerts.values(), (alert) => escalatesAt(route, alert, checks));

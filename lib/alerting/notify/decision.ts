@@ -16,6 +16,7 @@ import type { RoutedAlert } from './routed-alert.ts';
 export type Reason =
   | 'acknowledged'
   | 'escalates'
+  | 'hours'
   | 'interval'
   | 'muted'
   | 'off-duty'
@@ -41,6 +42,7 @@ const reasonOf = ({ memory, route }: Group, alert: RoutedAlert, checks: AlertChe
   const { lastDelivery, inFlight } = memory;
   if (inFlight.some((message) => message.lastDelivery.firing.includes(alert.id))) return 'sending';
   if (checks.isMuted(alert, at)) return 'muted';
+  if (checks.isOutOfHours?.(alert, at) === true) return 'hours';
   if (isMutedAt(route, at)) return 'interval';
   if (checks.isOnCall(route.receiver, at) === false) return 'off-duty';
   const isSent = knowsFiring(lastDelivery, alert.id);

@@ -1,6 +1,7 @@
 import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
+import { withoutSettings } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -28,7 +29,9 @@ export interface Templates {
   /** @param name the alert's name, for error messages */
   expand(name: string, text: string, data: TemplateData, at: Ms): Task<string>;
   /** The template of an annotation for the alert with these labels. Absent: as the rule has it. */
-  readonly annotationOf?: (rule: Rule, annotation: string, text: string, labels: Labels) => string;
+  readonly annotationOf?: (rule: Rule, annotation: string, text: string, data: TemplateData) => string;
+  /** The summary of an alert whose rule has none; null: it stays without. */
+  readonly summaryOf?: (rule: Rule, data: TemplateData) => string | null;
 }
 
 /** A state transition of an alert. `inactive` is the state before it became active and after it was removed. */
@@ -73,13 +76,19 @@ type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 /** A rule whose overrides may make it differ from series to series. */
 type VariedRule = Rule & { readonly variants?: Variants | null };
 
-function* activeOf(varied: VariedRule, sample: TemplateData, at: Ms, templates: Templates): Task<Active> {
+/** The labels and annotations of the alert that a rule has for a sample. */
+export function* activeOf(
+  varied: VariedRule,
+  sample: TemplateData,
+  at: Ms,
+  templates: Templates,
+): Task<Active> {
   const rule = varied.variants?.of(sample.labels) ?? varied;
   const data = { labels: sample.labels, value: sample.value };
   function* expand(texts: Labels, templateOf?: Templates['annotationOf']): Task<Labels> {
     const expanded: [string, string][] = [];
     for (const [name, text] of Object.entries(texts)) {
-      const template = templateOf?.(varied, name, text, sample.labels) ?? text;
+      const template = templateOf?.(varied, name, text, data) ?? text;
       expanded.push([name, yield* templates.expand(rule.name, template, data, at)]);
     }
     return Object.fromEntries(expanded);
@@ -88,10 +97,12 @@ function* activeOf(varied: VariedRule, sample: TemplateData, at: Ms, templates: 
     ...(yield* expand(rule.labels)),
     alertname: rule.name,
   });
+  const annotations = yield* expand(withoutSettings(rule.annotations), templates.annotationOf);
+  const summary = annotations.summary ? null : templates.summaryOf?.(rule, data);
   return {
     id: `${rule.id}/${fingerprint(labels)}`,
     labels,
-    annotations: yield* expand(rule.annotations, templates.annotationOf),
+    annotations: summary == null ? annotations : { ...annotations, summary },
     value: sample.value,
   };
 }
@@ -106,7 +117,7 @@ function* byAlertId(
   at: Ms,
   templates: Templates,
 ): Task<ReadonlyMap<string, TemplateData>> {
-  const bare = { ...rule, annotations: {} };
+  const bare = { ...rule, annotations: { summary: '-' } };
   const found = new Map<string, TemplateData>();
   for (const sample of samples) {
     found.set((yield* activeOf(bare, sample, at, templates)).id, sample);

@@ -6,8 +6,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 
 import { isMissing } from '#bench/harness/program.ts';
+import { withoutSettings } from '#lib/model/alerts/rule-annotations.ts';
 
-import { withoutConditions } from './conditions.ts';
 import { checkExpr } from './expr.ts';
 import { readRuleFile } from './file.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
@@ -106,7 +106,7 @@ void test(
       // Prometheus would pass on the annotations that are settings to Quorate.
       const plain = group.rules.map((rule) => ({
         ...rule,
-        annotations: withoutConditions(rule.annotations),
+        annotations: withoutSettings(rule.annotations),
       }));
       writeFileSync(path.join(scratch, 'builtin.rules.yml'), toYaml([{ ...group, rules: plain }]));
       writeFileSync(

@@ -65,10 +65,3 @@ export const conditionsOf = (expr: string, annotations: Labels): Conditions | nu
     );
   return { present, resolve, missingData };
 };
-
-/** The annotations that the alerts of a rule get. */
-export const withoutConditions = ({
-  [RESOLVE_WHEN]: _resolve,
-  [MISSING_DATA]: _missingData,
-  ...others
-}: Labels): Labels => others;

@@ -1,5 +1,3 @@
-import { labelTitle } from '#lib/alerting/alert-titles.ts';
-import type { Named } from '#lib/alerting/alert-titles.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
@@ -8,7 +6,6 @@ import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts'
 import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
@@ -57,18 +54,6 @@ const unreadOf = ({ members }: ClusterStatus, { nodes }: Topology): Text[] =>
         : message('verdict.unreadable', { name: node, error });
     })
     .slice(0, 1);
-
-/** The subject and the value of an alert whose rule has no summary. */
-const plainSummary = ({ labels, value }: Alert, named: Named): string => {
-  const { alertname, severity: _severity, [RECEIVER_LABEL]: _receiver, ...others } = labels;
-  const label = ['node', 'instance', 'service', 'cluster'].find((each) => each in others);
-  const subject =
-    label === undefined
-      ? Object.values(others).join(', ')
-      : (labelTitle(label, others, named) ?? others[label]);
-  const shown = Number.isInteger(value) ? value : Number(value.toPrecision(4));
-  return `${alertname}${subject === '' ? '' : ` on ${subject}`}: the value is ${shown}.`;
-};
 
 /**
  * Notes the clusters of an alert's node when it begins to fire. Built-in alerts also get what the headline knows, and their
@@ -155,14 +140,6 @@ export const createEnrich = ({ projection, externalUrl, naming, render }: Enrich
     const placed = clusters.length === 0 || alert.state === 'pending' ? alert : { ...alert, clusters };
     // An alert that its rule no longer returns keeps its last annotations, which are complete.
     const isExpanded = alert.annotations !== before?.annotations;
-    if (alert.ruleId.startsWith('ui-') && !alert.annotations.summary)
-      return {
-        ...placed,
-        annotations: {
-          ...alert.annotations,
-          summary: plainSummary(alert, { naming: naming(), nodes: projection().nodes }),
-        },
-      };
     return isExpanded && BUILTIN_IDS.has(alert.ruleId)
       ? { ...placed, annotations: annotationsOf(alert) }
       : placed;

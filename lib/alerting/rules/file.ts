@@ -13,6 +13,7 @@ import { fileKeys, specKeys, shapeProblems } from './rule-keys.ts';
 import type { GroupKeys, Report, RuleKeys } from './rule-keys.ts';
 import { tooManyTexts } from './rule.ts';
 import type { Rule, RuleGroup, RuleSource } from './rule.ts';
+import { settingsProblem } from './settings-problem.ts';
 import { checkTemplate } from './template/alert-template.ts';
 import { readYaml, readYamlDocuments } from '#lib/model/yaml/place.ts';
 import type { PlacedYaml, YamlPath } from '#lib/model/yaml/place.ts';
@@ -84,8 +85,10 @@ const checkAlert = (path: YamlPath, rule: RuleKeys, report: Report): void => {
   checkTemplates([...path, 'annotations'], rule.annotations, 'annotation', rule.alert, report);
 };
 
-/** Checks the resolve condition and the policy for missing data of a rule whose expression is valid. */
+/** Checks the annotations that are settings, of a rule whose expression is valid. */
 const checkConditions = (path: YamlPath, rule: RuleKeys, checkExpr: CheckExpr, report: Report): void => {
+  const setting = settingsProblem(rule);
+  if (setting !== null) report([...path, 'annotations', setting[0]], setting.join(' '));
   try {
     const resolve = conditionsOf(rule.expr, rule.annotations)?.resolve ?? null;
     const wrong = resolve === null ? null : checkExpr(resolve);

@@ -1,4 +1,5 @@
 import { messageOf } from '#lib/model/message-of.ts';
+import { criticalLevelOf } from '#lib/model/rules/levels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { QueryResult, VectorSample } from '#lib/query/promql/value.ts';
@@ -6,7 +7,7 @@ import type { Task } from '#lib/model/task.ts';
 
 import { endAlerts, evaluateAlerts } from './alerting.ts';
 import type { AlertTransition, Doubt, Observed, Enrich, Templates } from './alerting.ts';
-import { conditionsOf, withoutConditions } from './conditions.ts';
+import { conditionsOf } from './conditions.ts';
 import { withoutName } from './labelset.ts';
 import { SampleCheck } from './missing-samples.ts';
 import type { Inheritance } from './missing-samples.ts';
@@ -141,7 +142,8 @@ const doubtOf = (
   };
 };
 
-function* make(
+/** Evaluates a rule, or one level of an alerting rule. */
+function* makeLevel(
   rule: Rule,
   group: RuleGroup,
   before: RuleState,
@@ -171,10 +173,9 @@ function* make(
       query,
       at - runsSince < WARM_UP_MS,
     );
-    const plain = { ...rule, variants, annotations: withoutConditions(rule.annotations) };
     const isRepeat = around.repeatsOf?.(rule) ?? null;
     const made = yield* evaluateAlerts(
-      plain,
+      { ...rule, variants },
       isRepeat === null ? vector : vector.filter(({ labels }) => !isRepeat(labels)),
       before.alerts,
       at,
@@ -193,6 +194,32 @@ function* make(
     const error = messageOf(cause);
     return { alerts: before.alerts, transitions: [], touched: [], samples: null, error };
   }
+}
+
+/** The levels of a rule have alerts of their own, so that a warning lasts while its critical alert comes and goes. */
+function* make(
+  rule: Rule,
+  group: RuleGroup,
+  before: RuleState,
+  at: Ms,
+  around: GroupSurroundings,
+): Task<Made> {
+  const critical = rule.kind === 'alert' ? criticalLevelOf(rule) : null;
+  if (critical === null) return yield* makeLevel(rule, group, before, at, around);
+  const alertsOf = (isCritical: boolean): RuleState['alerts'] =>
+    new Map(
+      before.alerts.entries().filter(([, { labels }]) => (labels.severity === 'critical') === isCritical),
+    );
+  const low = yield* makeLevel(rule, group, { ...before, alerts: alertsOf(false) }, at, around);
+  const high = yield* makeLevel(critical, group, { ...unevaluated, alerts: alertsOf(true) }, at, around);
+  return {
+    ...low,
+    alerts: new Map([...low.alerts, ...high.alerts]),
+    transitions: [...high.transitions, ...low.transitions],
+    touched: [...low.touched, ...high.touched],
+    samples: low.samples && high.samples && [...low.samples, ...high.samples],
+    error: low.error ?? high.error,
+  };
 }
 
 /** @returns the error message if storing failed */

@@ -1,12 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 
-import type { Named } from '#lib/alerting/alert-titles.ts';
 import { builtinGroups, builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
-import { limitText } from '#lib/alerting/rules/expr.ts';
-import type { Alert } from '#lib/alerting/rules/rule.ts';
-import { vectorOf } from '#lib/alerting/rules/series.ts';
-import { createTemplates } from '#lib/alerting/rules/template/alert-template.ts';
+import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
@@ -16,9 +12,7 @@ import { BASE_PATH } from '#lib/model/base-path.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Naming } from '#lib/model/titles.ts';
-import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
-import { createQueryMemory, samplesInHeap } from '#lib/query/service/query-memory.ts';
 import type { QueryRunner } from '#lib/query/service/query-runner.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
@@ -47,11 +41,11 @@ import { createRotations } from '../receivers/service/rotations.ts';
 import type { RotationsService } from '../receivers/service/rotations.ts';
 import { variantsOf } from '../rules/overrides/variants.ts';
 import { repeatsOf } from '../rules/repeats.ts';
+import { createExpressions } from '../rules/service/expressions.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
 import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
 import { enrichInEnglish } from '../rules/service/rule-enrichment.ts';
-import { withTitles } from '../rules/titled-templates.ts';
 import { RuleFiles } from '../rules/service/rule-files.ts';
 import { RuleManager } from '../rules/service/rule-manager.ts';
 import type { RuleManagerOptions } from '../rules/service/rule-manager.ts';
@@ -130,49 +124,10 @@ export interface AlertingOptions {
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
 }
 
-const MAX_PARSED = 2000;
 /** Longer than other requests may take: a preview can read a week of samples of thousands of series. */
 const PREVIEW_MS = 30_000;
 /** How long startup waits for rule files. */
 const FILES_MS = 3000;
-/** Separate from the memory for user queries, so that those can't keep rules from being evaluated. */
-const RULES_HEAP_SHARE = 0.2;
-
-/** Caches parsed expressions, because rules are evaluated repeatedly. */
-const createParsed = () => {
-  const parsed = new Map<string, ReturnType<typeof parsePromql>>();
-  return (text: string) => {
-    const known = parsed.get(text);
-    if (known !== undefined) return known;
-    if (parsed.size >= MAX_PARSED) parsed.clear();
-    const expr = parsePromql(text);
-    parsed.set(text, expr);
-    return expr;
-  };
-};
-
-/** Evaluates the expressions of rules, and the queries in their templates. */
-const createExpressions = (
-  queryable: Queryable,
-  { config, externalUrl }: { readonly config: () => AlertsConfig; readonly externalUrl: () => string },
-) => {
-  const parsed = createParsed();
-  const memory = createQueryMemory(samplesInHeap(RULES_HEAP_SHARE));
-  const query = (expr: string, at: Ms) =>
-    memory.bounded((bounds) => instantQuery(parsed(expr), queryable, at, { ...bounds, isValueOnly: true }));
-  return {
-    parsed,
-    query,
-    templates: () =>
-      createTemplates({
-        externalLabels: config().externalLabels,
-        externalUrl: externalUrl(),
-        *query(expr, at) {
-          return vectorOf(yield* query(expr, at));
-        },
-      }),
-  };
-};
 
 /** The parts of a configuration that affect routing. */
 const routed = ({ notify, externalLabels, self }: AlertsConfig): unknown => [
@@ -191,7 +146,7 @@ const createSources = (
     RuleManagerOptions,
     | 'notifications'
     | 'suppressionOf'
-    | 'limitOf'
+    | 'termsOf'
     | 'parts'
     | 'query'
     | 'queryLogFile'
@@ -238,12 +193,14 @@ const createRuleServices = (
     manager,
     files,
     receiverNames,
+    example,
   }: {
     readonly config: () => AlertsConfig;
     readonly repositories: Repositories;
     readonly manager: RuleManager;
     readonly files: RuleFiles;
     readonly receiverNames: () => ReadonlySet<string>;
+    readonly example: ReturnType<typeof createExpressions>['example'];
   },
 ) => {
   const { clock, log, queryable, runner } = options;
@@ -262,6 +219,8 @@ const createRuleServices = (
       queryOffsetMs: config().ruleQueryOffsetMs,
     }),
     edit: (edits, groupEdits = []) => editRules(edits, groupEdits),
+    example: (asked, signal) =>
+      runner.run({ timeoutMs: PREVIEW_MS, signal }, () => example(asked, clock.wall())),
     preview: (query, signal) =>
       runner.run({ timeoutMs: PREVIEW_MS, signal }, (bounds) =>
         query.querySource === 'remote'
@@ -293,16 +252,22 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const externalUrl = (): string =>
     (config.self.externalUrl ?? options.ownUrl + BASE_PATH).replace(/\/$/, '');
   const settings = { config: () => config, externalUrl };
-  const { parsed, query, templates } = createExpressions(queryable, settings);
-  let currentTemplates = templates();
-
-  const named = (): Named => ({ naming: options.naming(), nodes: projection().nodes });
+  const named = () => ({
+    naming: options.naming(),
+    nodes: projection().nodes,
+    clusters: projection().clusters,
+  });
   const externalLabels = () => config.externalLabels;
+  const expressions = createExpressions({ queryable, named, externalLabels, externalUrl });
+  const { query, termsOf, templates } = expressions;
+  const ruleOf = ({ id, labels }: Pick<Alert, 'id' | 'labels'>): Rule | null =>
+    manager.variantOf(id.slice(0, id.lastIndexOf('/')), labels);
   const silences: Silences = new Silences({ ...options, externalLabels, notifications: () => notifications });
   const alertOf = (id: string): Alert | null => manager.alert(id) ?? external.alert(id);
   const notifications = new Notifications({
     ...options,
     current: alertOf,
+    ruleOf,
     named,
     silencedBy: silences.silencedBy.bind(silences),
     isMaintained: (...alert) => silences.withheldBy(...alert).length > 0,
@@ -312,7 +277,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     config: settings.config,
     notifications,
     suppressionOf: silences.suppressionOf.bind(silences),
-    limitOf: (expr) => limitText(expr, parsed), // called for every alert of a rule
+    termsOf,
     parts: () => ({
       builtin: builtinGroups(monitoredSystems(projection())),
       files: files.groups(),
@@ -326,7 +291,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
         ? options.remote().instant(expr, at, group.intervalMs)
         : query(expr, at),
     queryLogFile: () => settings.config().queryLogFile,
-    templates: () => withTitles(currentTemplates, named()),
+    templates,
     enrich: enrichInEnglish({ projection, externalUrl, naming: options.naming }),
   });
 
@@ -343,6 +308,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     repositories,
     manager,
     files,
+    example: expressions.example,
     receiverNames: () => new Set(receivers.service.list().map(({ draft }) => draft.name)),
   });
   const heartbeat = createHeartbeat({ ...options, ...settings });
@@ -365,6 +331,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const shown = {
     ...options,
     alertOf,
+    ruleOf,
+    termsOf,
     leaseOf: external.leaseOf,
     notifications,
     routing: currentRouting,
@@ -421,7 +389,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     configure: (next) => {
       const before = config;
       config = next;
-      currentTemplates = templates();
+      expressions.configure();
       if (!isRestored) return Promise.resolve();
       watchdogs.follow();
       // Routing every alert again can be slow, and adding or deleting a target doesn't change any route.

@@ -3,7 +3,7 @@ import type { Matched } from '#lib/alerting/context.ts';
 import { listAlerts } from '#lib/alerting/listing.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
-import type { Alert } from '#lib/alerting/rules/rule.ts';
+import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
@@ -13,6 +13,7 @@ import { routedAlertOf } from '../notify/service/notifications.ts';
 import type { Notifications } from '../notify/service/notifications.ts';
 import type { Routing } from '../notify/service/outbox-row.ts';
 import type { Suppression } from '../rules/service/transition-store.ts';
+import type { TermsOf } from '../rules/terms.ts';
 import type { Lease } from './external-alerts.ts';
 import type { AlertPlace, AlertsService } from './services.ts';
 
@@ -21,6 +22,8 @@ export interface AlertsServiceOptions {
   readonly log: StateLog;
   /** The current state of an alert; null: there is none. */
   readonly alertOf: (id: string) => Alert | null;
+  readonly ruleOf: (alert: Alert) => Rule | null;
+  readonly termsOf: TermsOf;
   readonly leaseOf: (id: string) => Lease | null;
   readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
   readonly notifications: Pick<Notifications, 'lastOf' | 'placed'>;
@@ -33,22 +36,31 @@ export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsS
   let placesVersion = 0;
   let placesOf: readonly AlertStatus[] = [];
 
-  /** The status in the event log, with the value of the last evaluation. */
+  /** The status in the event log, with the value of the last evaluation and the current threshold. */
   const statusNow = (status: AlertStatus): AlertStatus => {
     const alert = alertOf(status.id);
     if (alert === null || alert.state === 'resolved') return status;
     const value = Number.isFinite(alert.value) ? alert.value : null;
-    return { ...status, value, annotations: alert.annotations, keptSince: alert.keptSince, held: alert.held };
+    const rule = options.ruleOf(alert);
+    const terms = rule && options.termsOf(rule, alert.labels);
+    return {
+      ...status,
+      ...terms,
+      value,
+      annotations: alert.annotations,
+      keptSince: alert.keptSince,
+      held: alert.held,
+    };
   };
 
   return {
     list: async (at, resolved, query) => {
       await log.settle(at);
       const listing = listAlerts(projection(), resolved, query);
-      const alerts = listing.alerts.map(({ status, resolvedAt, clusters }) =>
-        resolvedAt === null
-          ? { status: statusNow(status), resolvedAt, clusters, notification: notifications.lastOf(status.id) }
-          : { status, resolvedAt, clusters, notification: null },
+      const alerts = listing.alerts.map((each) =>
+        each.resolvedAt === null
+          ? { ...each, status: statusNow(each.status), notification: notifications.lastOf(each.status.id) }
+          : { ...each, notification: null },
       );
       return { ...listing, alerts };
     },

@@ -4,7 +4,6 @@ import type { Projection } from '#lib/events/projection.ts';
 
 import { incidentOfAlert } from '../incident-of-alert.ts';
 import type { Notifications } from '../notify/service/notifications.ts';
-import { limitText } from '../rules/expr.ts';
 import type { Alert, RuleGroup } from '../rules/rule.ts';
 import type { RuleManager } from '../rules/service/rule-manager.ts';
 import { createTransitionStore } from '../rules/service/transition-store.ts';
@@ -28,7 +27,7 @@ export interface ReplicaAlerting {
   idle(): Promise<void>;
 }
 
-interface Parts extends Pick<TransitionStoreOptions, 'suppressionOf'> {
+interface Parts extends Pick<TransitionStoreOptions, 'suppressionOf' | 'termsOf'> {
   readonly log: StateLog;
   readonly projection: () => Projection;
   readonly alertOf: (id: string) => Alert | null;
@@ -77,12 +76,11 @@ export const createReplicaAlerting = (parts: Parts): ReplicaAlerting => {
       const store = createTransitionStore({
         ...parts,
         notifications: { changeFor: () => notifications.adopt(alerts, left) },
-        limitOf: limitText,
         incidentOf: (alert) => incidentOfAlert(parts.projection(), alert),
       });
       await store(
         alerts.map((alert) => ({ alert, from: 'inactive', to: alert.state })),
-        (id) => manager.ruleOf(id) ?? null,
+        (id, labels) => manager.variantOf(id, labels),
       );
       await adoptAcknowledgements(parts.log, parts.projection, left.events ?? []);
     },

@@ -150,6 +150,13 @@ export interface PreviewView {
   readonly warnings: readonly string[];
 }
 
+export type AlertContent = Pick<Alert, 'labels' | 'annotations'>;
+
+/** A draft, and a series that meets its condition. */
+export interface RuleExample extends Pick<RuleDraft, 'name' | 'expr' | 'labels' | 'annotations'> {
+  readonly series: Pick<Alert, 'labels' | 'value'>;
+}
+
 /** Alert rules and recording rules, with their groups, versions and tests. */
 export interface RulesService {
   list(): RulesView;
@@ -169,6 +176,8 @@ export interface RulesService {
   /** The rules whose overrides can't act, and why. */
   overrideWarnings(): { readonly id: string; readonly warnings: readonly Text[] }[];
   preview(query: PreviewQuery, signal: AbortSignal): Promise<PreviewView>;
+  /** The alert that a draft would have for a series, as receivers would get it. */
+  example(example: RuleExample, signal: AbortSignal): Promise<AlertContent>;
 }
 
 /** What Alertmanager's API shows of its alerts and routes. */
@@ -212,6 +221,8 @@ export interface ReceiversService {
   test(id: string, draft: ReceiverDraft | null, actor: string): Promise<ReceiverTested>;
   /** Sends a test message to a receiver that isn't saved yet. */
   testNew(draft: ReceiverDraft, actor: string): Promise<ReceiverTested>;
+  /** Sends an alert to all integrations of the receiver with this name. @returns the first failure, if there is one */
+  testWith(name: string, alert: AlertContent, actor: string): Promise<ReceiverTested>;
   /** The test message of a stored receiver, without its secrets. */
   preview(id: string): ReceiverPreview;
   /** The key that browsers subscribe to push messages with. */

@@ -1,7 +1,7 @@
+import { isKnownUnit } from '#lib/messages/unit-text.ts';
 import type { Panel } from '../dashboard.ts';
 import { clamp } from '../layout.ts';
 import type { Mapping, Override, Style } from '../style.ts';
-import { isKnownUnit } from '../units.ts';
 import { anything, flag, list, number, object, record, text } from './json.ts';
 import type { Gaps } from './json.ts';
 import { toneOf } from './tone.ts';

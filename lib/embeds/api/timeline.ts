@@ -2,7 +2,7 @@ import 'server-only';
 
 import { AlertSchema } from '#lib/alerting/api/schema.ts';
 import { iso } from '#lib/http/dto.ts';
-import { shortSubject } from '#lib/model/alerts/short-subject.ts';
+import { shortSubject } from '#lib/model/alerts/subject.ts';
 import { readTimeline } from '#lib/status/read.ts';
 
 import { frameOf } from './options.ts';

@@ -4,6 +4,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { partsOfList } from '#lib/messages/named.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
+import { subjectOf } from '#lib/model/alerts/subject.ts';
 import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
 import { memberName } from '#lib/model/clusters/member-name.ts';
 import type { Level } from '#lib/model/clusters/node.ts';
@@ -257,7 +258,7 @@ const alertsSection = ({ counts, alerts, titles }: EmbedOf<'alerts'>, t: Transla
     rows: alerts.map(({ rule, labels, severity, state }) => ({
       tone: state === 'firing' ? severityTone(severity) : 'unknown',
       name: rule,
-      middle: namesBy(titles)('subject', labels.node ?? labels.cluster ?? labels.instance ?? ''),
+      middle: namesBy(titles)('subject', subjectOf(labels) ?? ''),
       value: t(`alerts.${state === 'firing' ? severity : state}`),
     })),
     notes: moreOf(firing + counts.pending + counts.suppressed - alerts.length, t),

@@ -98,6 +98,8 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'post /config/v1/rules/{namespace}': { body: { name: 'x', rules: [{ record: 'x', expr: 'up' }] } },
   'post /api/rules/render': { body: ruleDraft },
   'post /api/rules/test': { body: { ...ruleDraft, id: null, tests: 'tests: []' } },
+  'post /api/rules/message': { body: { ...ruleDraft, series: { labels: {}, value: 1 } } },
+  'post /api/rules/message/test': { body: { ...ruleDraft, series: { labels: {}, value: 1 }, receiver: 'x' } },
   'post /api/rules/preview': { body: { ...ruleDraft, ...span, stepMs: 60_000 } },
   'post /api/receivers': { body: receiverDraft },
   'put /api/receivers/{receiver}': { body: receiverDraft },

@@ -538,6 +538,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     objectives: async () => [{ ...version, draft: { ...objectiveDraft, source: 'ui' } }],
     attainment: async () => ({ observedMs: 0, isComplete: false, attainedPercent: null, budgetLeftPercent: null, burnRate: null }),
     editObjective: async () => undefined,
+    example: async () => ({ labels: {}, annotations: {} }),
     preview: async () => ({
       at: AT,
       evaluatedEveryMs: 5000,
@@ -574,6 +575,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     edit: async () => 'x',
     test: async () => tested,
     testNew: async () => tested,
+    testWith: async () => tested,
     preview: async () => ({ to: 'x', content: 'x' }),
     pushKey: async () => 'x',
     rotations: async () => [{ id: 'x', source: 'ui', version: 1, draft: rotation, shift: null }],

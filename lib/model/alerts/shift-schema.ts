@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
-const isTimeZone = (name: string): boolean => {
+/** Whether a name is that of a time zone. */
+export const isTimeZone = (name: string): boolean => {
   try {
     return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone !== '';
   } catch {

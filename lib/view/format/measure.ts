@@ -1,85 +1,15 @@
 import type { Lang } from '#lib/messages/lang.ts';
-import { writeSpan } from '#lib/messages/duration.ts';
-import { UNITS } from '#lib/model/series/unit.ts';
+import { quantityText } from '#lib/messages/unit-text.ts';
 import type { Unit } from '#lib/model/series/unit.ts';
+import { UNIT_IDS } from '#lib/model/units/scales.ts';
 
-import { axisText, bytesText, valueText } from './number.ts';
-
-const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`/g;
-/** Names of metrics: identifiers that aren't called, and aren't labels in braces or lists. */
-const NAME = /[a-zA-Z_:][\w:]*/g;
-/** A name with other characters is quoted inside the braces. */
-const QUOTED_NAME = /\{\s*"([^"\\]+)"\s*[,}]/g;
-const LABELS = /\{[^{}]*\}|\b(?:by|without|on|ignoring|group_left|group_right)\s*\([^()]*\)/g;
-/** These change the unit: a rate is per second, a count has none. */
-const CHANGES =
-  /\b(?:i?rate|increase|i?delta|deriv|resets|changes|count\w*|present_over_time|absent\w*|timestamp|histogram_(?:count|fraction|stdvar))\s*\(/;
-/** These return an observed value, also of a histogram's rate. */
-const OBSERVED = /^\s*histogram_(?:quantile|avg|stddev)\s*\(/;
-const OPERATORS = /[*/%^<>=!]/;
-/** Unix timestamps, which aren't durations. */
-const INSTANT = /_time(?:stamp)?_seconds$/;
-const SUFFIX = /_(seconds|bytes)(?:_bucket)?$/;
-/** Series of a metric family that have its unit. */
-const OF_FAMILY = /_(?:bucket|sum|total)$/;
-/** OpenTelemetry's symbols for units. */
-const SYMBOLS: ReadonlyMap<string, Unit> = new Map([
-  ['s', 'seconds'],
-  ['ms', 'milliseconds'],
-  ['By', 'bytes'],
-  ['%', 'percent'],
-]);
-
-/** The units of metric families, as their metadata has them. */
-export type DeclaredUnits = ReadonlyMap<string, string>;
-export const NO_UNITS: DeclaredUnits = new Map();
-
-const unitOfName = (name: string, declared: DeclaredUnits): Unit | null => {
-  if (INSTANT.test(name)) return null;
-  const text =
-    declared.get(name) ?? declared.get(name.replace(OF_FAMILY, '')) ?? SUFFIX.exec(name)?.[1] ?? '';
-  return UNITS.find((unit) => unit === text) ?? SYMBOLS.get(text) ?? null;
-};
-
-/** An expression without its strings, ranges and labels. */
-const outlineOf = (expr: string): string =>
-  expr
-    .replace(STRING, '""')
-    .replace(/\[[^\]]*\]/g, '')
-    .replace(LABELS, '');
-
-/**
- * The unit that all metrics of an expression share, or null. It is that of their metadata, or else the end of their
- * names, which is the base unit by Prometheus's convention.
- */
-export const metricUnitOf = (expr: string, declared = NO_UNITS): Unit | null => {
-  const text = outlineOf(expr);
-  const names = Array.from(expr.matchAll(QUOTED_NAME), ([, name = '']) => name);
-  for (const { 0: name, index } of text.matchAll(NAME)) {
-    const isCalled = /^\s*\(/.test(text.slice(index + name.length));
-    if (isCalled || /\d$/.test(text.slice(0, index)) || /^(?:offset|start|end)$/.test(name)) continue;
-    names.push(name);
-  }
-  const [unit = null, ...others] = new Set(names.map((name) => unitOfName(name, declared)));
-  return others.length === 0 ? unit : null;
-};
-
-/** The unit of an expression's values: that of its metrics, or null if a function or an operator changes it. */
-export const unitOf = (expr: string, declared = NO_UNITS): Unit | null => {
-  const text = outlineOf(expr);
-  // The values of buckets are counts.
-  const isChanged = CHANGES.test(text) || /_bucket\b/.test(text);
-  return OPERATORS.test(text) || (isChanged && !OBSERVED.test(text)) ? null : metricUnitOf(expr, declared);
-};
+import { axisText, valueText } from './number.ts';
 
 /** A value with its unit: `12.4 ms`, `41 GB`, `0.031`. Unknown is `?`. */
-export const measureText = (value: number | null, unit: Unit | null, lang: Lang): string => {
-  if (value === null || !Number.isFinite(value) || unit === null) return valueText(value);
-  if (unit === 'bytes') return value < 0 ? `−${bytesText(-value)}` : bytesText(value);
-  if (unit === 'ratio' || unit === 'percent') return `${valueText(unit === 'ratio' ? value * 100 : value)}%`;
-  const ms = unit === 'seconds' ? value * 1000 : value;
-  return Math.abs(ms) < 0.1 && ms !== 0 ? `${valueText(ms * 1000)}\u00a0µs` : writeSpan(ms, lang);
-};
+export const measureText = (value: number | null, unit: Unit | null, lang: Lang): string =>
+  value === null || Number.isNaN(value) || unit === null
+    ? valueText(value)
+    : quantityText(value, UNIT_IDS[unit], lang);
 
 /** The multiples in which an axis with many digits is written, largest first. */
 const MULTIPLES: Readonly<Record<Unit, readonly (readonly [size: number, symbol: string])[]>> = {

@@ -1,7 +1,8 @@
+import { comparedPart } from '#lib/model/rules/comparison.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { alertNameFor, comparedPart, partsOf } from './parts.ts';
+import { alertNameFor, partsOf } from './parts.ts';
 
 const listed = (expr: string): string[] =>
   partsOf(expr).map(({ text, depth, isRange }) => `${' '.repeat(depth)}${text}${isRange ? ' (range)' : ''}`);

@@ -43,17 +43,6 @@ export const partsOf = (expr: string): Part[] => {
   return parts.slice(0, MAX_PARTS);
 };
 
-const COMPARISONS: ReadonlySet<string> = new Set(['Eql', 'Neq', 'Gtr', 'Lss', 'Gte', 'Lte']);
-
-/** What an expression compares with something, as `load` in `load > 8`; without a comparison, all of it. */
-export const comparedPart = (expr: string): string => {
-  const whole = parser.parse(expr).topNode.firstChild;
-  const [left, operator] = [whole?.firstChild, whole?.firstChild?.nextSibling];
-  return whole?.name === 'BinaryExpr' && left != null && COMPARISONS.has(operator?.name ?? '')
-    ? expr.slice(left.from, left.to)
-    : expr;
-};
-
 /** Suggests a name for an alert about an expression: that of its first metric, as `NodeLoad1`. */
 export const alertNameFor = (expr: string): string => {
   let metric = '';

@@ -1,10 +1,11 @@
 import type { Matched } from '#lib/alerting/context.ts';
-import type { Alert } from '#lib/alerting/rules/rule.ts';
+import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import type { Suppression } from '#lib/alerting/rules/service/transition-store.ts';
 import type { SilenceDraft } from '#lib/alerting/silences/silence.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
+import { HOURS } from '#lib/model/alerts/rule-annotations.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -46,6 +47,7 @@ export interface ExplanationsOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly projection: () => Projection;
   readonly alertOf: (id: string) => Alert | null;
+  readonly ruleOf: (alert: Alert) => Rule | null;
   readonly notifications: Pick<Notifications, 'decisions' | 'resolutions' | 'receiverState' | 'placed'>;
   readonly routing: () => Routing;
   readonly silence: (id: string) => SilenceDraft | undefined;
@@ -115,6 +117,8 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
         return failureText(last);
       case 'muted':
         return mutedText(alert, at);
+      case 'hours':
+        return message('notified.hours', { hours: options.ruleOf(alert)?.annotations[HOURS] ?? null });
       case 'interval':
         return intervalText(route, at);
       case 'off-duty':

@@ -10,7 +10,7 @@ import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
 import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
-import type { Alert } from '#lib/alerting/rules/rule.ts';
+import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { isExternal } from '#lib/alerting/service/external-alerts.ts';
@@ -33,6 +33,7 @@ import { createResolutions } from '../resolutions.ts';
 import type { Resolution } from '../resolutions.ts';
 import { createRoster } from '../rotation.ts';
 import type { RoutedAlert } from '../routed-alert.ts';
+import { isOutOfHours } from '../rule-hours.ts';
 import { createTreeDispatchers } from '../trees.ts';
 import type { TreeDispatchers } from '../trees.ts';
 import { RETRIED } from './attempts.ts';
@@ -56,6 +57,8 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly duty?: Duty | undefined;
   /** Absent: nothing has a title. */
   readonly named?: () => Named;
+  /** The rule of an alert, as it acts on that alert. Absent: no rule has hours or levels. */
+  readonly ruleOf?: (alert: Matched) => Rule | null;
   readonly canary: Pick<Canary, 'route' | 'receiver'>;
   /** The ids of the active silences of an alert. */
   readonly silencedBy: (alert: Matched, at: Ms) => readonly string[];
@@ -186,6 +189,7 @@ export class Notifications {
   readonly #inhibitions = createInhibitions(
     (alert) => routedAlertOf(alert, this.#routing).labels,
     (alert) => currentContext(this.#options.projection(), alert),
+    (alert) => this.#options.ruleOf?.(alert) ?? null,
   );
   readonly #rest = createWakeable((ms, signal) => this.#options.pause(ms, signal));
   #routing = NOWHERE;
@@ -332,6 +336,7 @@ export class Notifications {
     const isSilent =
       alert !== undefined &&
       (this.#isMuted(routedAlertOf(alert, this.#routing), at) ||
+        this.#isOutOfHours(alert, at) ||
         this.#options.isMaintained?.(alert, at) === true);
     return this.#statuses.waiting(isSilent ? null : this.#dispatcher.owedTo(alertId, at));
   }
@@ -394,6 +399,10 @@ export class Notifications {
     );
   }
 
+  #isOutOfHours(alert: Matched, at: Ms): boolean {
+    return isOutOfHours(this.#options.ruleOf?.(this.#alerts.get(alert.id) ?? alert)?.annotations ?? {}, at);
+  }
+
   #firesAs(alertId: string, fingerprints: ReadonlySet<string>): boolean {
     const alert = this.#alerts.get(alertId);
     return (
@@ -418,6 +427,7 @@ export class Notifications {
         isMuted: (alert, at) => this.#isMuted(alert, at),
         isMaintained: (alert, at) =>
           this.#options.isMaintained?.(this.#alerts.get(alert.id) ?? alert, at, alert.startsAt) === true,
+        isOutOfHours: (alert, at) => this.#isOutOfHours(alert, at),
         resolutions: this.#resolutions,
         acknowledgedUntil: this.#options.acknowledgedUntil,
         isOnCall: (receiver, at) => this.#isOnCall(receiver, at),

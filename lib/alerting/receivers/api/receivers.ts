@@ -106,7 +106,7 @@ export const previewReceiver = (draft: ReceiverDraftDto): ReceiverPreviewDto => 
   );
 };
 
-const testedDto = ({ status, error, elapsedMs }: ReceiverTested): ReceiverTestDto => ({
+export const testedDto = ({ status, error, elapsedMs }: ReceiverTested): ReceiverTestDto => ({
   ok: error === null,
   status,
   error: visibleOrNull(error),

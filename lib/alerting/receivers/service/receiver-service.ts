@@ -6,7 +6,7 @@ import type { NotificationSender } from '#lib/alerting/notify/service/notificati
 import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
 import type { Routing } from '#lib/alerting/notify/service/outbox-row.ts';
 import type { Repositories } from '#lib/alerting/service/repositories.ts';
-import type { ReceiversService, ReceiverTested } from '#lib/alerting/service/services.ts';
+import type { AlertContent, ReceiversService, ReceiverTested } from '#lib/alerting/service/services.ts';
 import type { ReceiverJson } from '#lib/alerting/stored.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import { message } from '#lib/messages/message.ts';
@@ -80,10 +80,11 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
   const test = async (
     [receiver, integration]: readonly [Receiver, Integration | undefined],
     actor: string,
+    alert?: AlertContent,
   ): Promise<ReceiverTested> => {
     if (integration === undefined) throw refusal('not-found', 'the receiver has no address');
     const around = { clock, log, sender, externalUrl: options.externalUrl() };
-    return testIntegration(receiver, integration, around, actor);
+    return testIntegration(receiver, integration, around, actor, alert);
   };
   const testDraft = async (
     draft: ReceiverDraft,
@@ -148,6 +149,20 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
           ? test(storedIntegration(id), actor)
           : testDraft(draft, versions.get(id)?.draft ?? null, actor),
       testNew: (draft, actor) => testDraft(draft, null, actor),
+      testWith: async (name, alert, actor) => {
+        const named = [...routing(config().notify, versions.all()).receivers.values()].filter(
+          (each) => each.name === name,
+        );
+        const tested = await Promise.all(
+          named.flatMap((each) =>
+            each.integrations.map((integration) => test([each, integration], actor, alert)),
+          ),
+        );
+        const outcome = tested.find(({ error }) => error !== null) ?? tested[0];
+        if (outcome === undefined)
+          throw refusal('not-found', `no receiver that sends something is named "${name}"`);
+        return outcome;
+      },
       preview: (id) => {
         const [{ name }, integration] = storedIntegration(id);
         if (integration === undefined) throw refusal('not-found', 'the receiver has no address');

@@ -4,7 +4,7 @@ import { webhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
 import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
-import type { ReceiverTested } from '#lib/alerting/service/services.ts';
+import type { AlertContent, ReceiverTested } from '#lib/alerting/service/services.ts';
 import { message as text } from '#lib/messages/message.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
@@ -13,7 +13,10 @@ import type { StateLog } from '#lib/storage/state-log.ts';
 const MAX_WAIT_MS = 5000;
 const NEVER_STOPS = new AbortController().signal;
 
-const TEST = { name: 'QuorateTest', summary: 'Test notification from Quorate. This receiver works.' };
+const TEST: AlertContent = {
+  labels: { alertname: 'QuorateTest', severity: 'info' },
+  annotations: { summary: 'Test notification from Quorate. This receiver works.' },
+};
 
 /** A message with one alert that fires now. */
 export const testMessage = (
@@ -21,12 +24,13 @@ export const testMessage = (
   key: string,
   at: number,
   externalUrl: string,
-  { name, summary }: { readonly name: string; readonly summary: string } = TEST,
+  { labels, annotations }: AlertContent = TEST,
 ): WebhookPayload => {
+  const { alertname: name = '' } = labels;
   const alert = {
     id: key,
-    labels: { alertname: name, severity: 'info' },
-    annotations: { summary },
+    labels,
+    annotations,
     startsAt: at,
     endsAt: null,
     changedAt: at,
@@ -36,7 +40,7 @@ export const testMessage = (
     id: key,
     receiver,
     webhook: 0,
-    key: `{}:{alertname="${name}"}`,
+    key: `{}:{alertname=${JSON.stringify(name)}}`,
     labels: { alertname: name },
     nextFlushAt: at,
     lastDelivery: null,
@@ -56,10 +60,11 @@ export const testIntegration = async (
     readonly externalUrl: string;
   },
   actor: string,
+  alert?: AlertContent,
 ): Promise<ReceiverTested> => {
   const { clock, log, sender, externalUrl } = around;
   const key = `test-${randomUUID()}`;
-  const message = testMessage(receiver.name, key, clock.wall(), externalUrl);
+  const message = testMessage(receiver.name, key, clock.wall(), externalUrl, alert);
   const began = clock.mono();
   const timeoutMs = Math.min(integration.timeoutMs, MAX_WAIT_MS);
   const posted = await sender.send({ ...integration, timeoutMs, message, key }, NEVER_STOPS);

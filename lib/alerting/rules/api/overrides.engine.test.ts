@@ -37,10 +37,10 @@ const preview = (body: object) =>
   });
 const CHURN = 'PUT /api/rules/ready-LeaderChurn/overrides';
 
-test('a rule without a summary names its subject and value', async () => {
+test('a rule without a summary names its subject, value and threshold', async () => {
   await read(RuleSchema, 'POST /api/rules', { body: { group: 'own', name: 'Load', expr: 'node_load1 > 2' } });
   const [alert] = await alertsOf('Load', 1);
-  assert.equal(alert?.annotations.summary, `Load on ${exporter.address}: the value is 2.346.`);
+  assert.equal(alert?.annotations.summary, 'Load on node (room=cellar): 2.35, above 2.');
 });
 
 test('a duration from the file delays one cluster only, also in the back-test', async () => {

@@ -1,6 +1,7 @@
 import 'server-only';
 
 import { scopeOfRule, scopeOfRuleVersion } from '#lib/alerting/api/cluster-scopes.ts';
+import { ReceiverTestSchema } from '#lib/alerting/receivers/api/schema.ts';
 import { AT, instant, LANG, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
@@ -8,6 +9,7 @@ import { ruleScope } from '#lib/model/rights/cluster-scope.ts';
 import { changeRules, exportRules } from './rule-bulk.ts';
 import { editRuleGroup, readRuleGroup, readRuleGroupVersions, restoreRuleGroup } from './rule-groups.ts';
 import { importRules, previewImport } from './rule-import.ts';
+import { previewMessage, sendTestMessage } from './rule-message.ts';
 import { runRuleTests } from './rule-tests.ts';
 import { readRuleWarnings } from './rule-warnings.ts';
 import {
@@ -30,12 +32,15 @@ import {
   PreviewSchema,
   RuleBulkSchema,
   RuleDraftSchema,
+  RuleExampleSchema,
   RuleExportSchema,
   RuleGroupSchema,
   RuleGroupVersionsSchema,
   RuleIdsSchema,
   RuleImportPreviewSchema,
   RuleImportSchema,
+  RuleMessageSchema,
+  RuleMessageTestSchema,
   RuleOverridesSchema,
   RuleRestoreSchema,
   RuleSchema,
@@ -68,7 +73,7 @@ export const ruleRoutes = [
     handle: ({ body }) => createRule(body),
   }),
   route('get /api/rules/warnings', {
-    summary: 'Rules that lack their series, and overrides that can’t act',
+    summary: 'Rules that lack their series or can’t reach their threshold, and overrides that can’t act',
     query: LANG,
     answer: RuleWarningsSchema,
     handle: ({ lang }) => readRuleWarnings(lang),
@@ -199,6 +204,20 @@ export const ruleRoutes = [
     body: RuleTestSchema,
     answer: RuleTestsSchema,
     handle: ({ body: { id, ...draft } }) => runRuleTests(draft, id),
+  }),
+  route('post /api/rules/message', {
+    summary: 'The message that a draft would send for a series',
+    access: 'read',
+    body: RuleExampleSchema,
+    answer: RuleMessageSchema,
+    handle: ({ body, request }) => previewMessage(body, request.signal),
+  }),
+  route('post /api/rules/message/test', {
+    summary: 'Send that message to a receiver, marked as a test',
+    isDryRun: true,
+    body: RuleMessageTestSchema,
+    answer: ReceiverTestSchema,
+    handle: ({ body, request }) => sendTestMessage(body, request.signal),
   }),
   route('post /api/rules/preview', {
     summary: 'Evaluate a draft now and back-test it',

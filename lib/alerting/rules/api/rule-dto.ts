@@ -1,5 +1,6 @@
 import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts';
 import { isoOrNull, visibleOrNull } from '#lib/http/dto.ts';
+import { CRITICAL_THRESHOLD } from '#lib/model/alerts/rule-annotations.ts';
 import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 
 import { BUILTIN_RULES } from '../builtin-rules.ts';
@@ -71,6 +72,10 @@ export const ruleDto = (
     pending: alerts.filter((alert) => alert.state === 'pending').length,
     firing: alerts.filter((alert) => alert.state === 'firing').length,
   },
+  ...(CRITICAL_THRESHOLD in rule.annotations && {
+    criticalAlerts: alerts.filter(({ state, labels }) => state === 'firing' && labels.severity === 'critical')
+      .length,
+  }),
   changedAt: isoOrNull(changedAt),
   actor: view.actor,
   settings: settingsDto(group),

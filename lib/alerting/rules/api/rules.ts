@@ -22,12 +22,13 @@ import { conditionsOf } from '../conditions.ts';
 import { overrideProblem, tuned } from '../overrides/overrides.ts';
 import { groupKey } from '../rule.ts';
 import type { GroupSettings, Rule, RuleDraft } from '../rule.ts';
+import { unreachable } from '../unreachable.ts';
 import { groupWith } from '../service/rule-groups.ts';
 import { overridesToYaml, ruleToYaml, toYaml } from '../to-yaml.ts';
 import { assertFolder } from './rule-changes.ts';
 import { draftDto, ruleDto, storedDraft } from './rule-dto.ts';
 import { settingsDto, settingsFor, versionsUntil } from './rule-groups.ts';
-import { missingSeriesOf } from './rule-warnings.ts';
+import { missingSeriesOf, unreachableIn } from './rule-warnings.ts';
 import type {
   PreviewDto,
   PreviewRequestDto,
@@ -241,7 +242,10 @@ export const previewRule = async (
     });
   const missing =
     view.now.length > 0 || rule !== undefined ? [] : await missingSeriesOf(query.expr, query.querySource);
+  const never =
+    rule === undefined ? unreachable({ ...query, source: 'ui' }, lang) : unreachableIn(rule, lang);
   return {
+    unreachable: query.kind === 'alert' ? never.map((text) => textDto(text, lang)) : [],
     missing: missing.map((text) => textDto(text, lang)),
     at: iso(view.at),
     evaluatedEveryMs: view.evaluatedEveryMs,

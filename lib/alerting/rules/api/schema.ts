@@ -80,6 +80,8 @@ export const RuleSchema = RuleDraftSchema.extend({
   evaluatedAt: instant.nullable(),
   evaluationMs: z.number().nullable(),
   alerts: z.object({ pending: z.number(), firing: z.number() }),
+  /** How many of the firing ones are past its critical threshold; absent: it has none. */
+  criticalAlerts: z.number().optional(),
   /** When and by whom it was last changed; null if it was never changed here. */
   changedAt: instant.nullable(),
   actor: z.string().nullable(),
@@ -234,7 +236,7 @@ export const PreviewRequestSchema = z.object({
   forMs: z.number().int().min(0).default(0),
   keepFiringForMs: z.number().int().min(0).default(0),
   labels: sentLabels.default({}),
-  /** For the resolve condition and the policy for missing data. */
+  /** For the settings among them, such as the resolve condition. */
   annotations: sent(z.string()).default({}),
   from: instant,
   to: instant,
@@ -282,5 +284,30 @@ export const PreviewSchema = z.object({
   warnings: z.array(z.string()),
   /** Why it returns nothing, if series that it needs don't exist. */
   missing: z.array(TextSchema),
+  /** Why no value can pass its threshold. */
+  unreachable: z.array(TextSchema),
 });
 export type PreviewDto = z.infer<typeof PreviewSchema>;
+
+/** `POST /api/rules/message`: a draft, and a series that meets its condition. */
+export const RuleExampleSchema = RuleDraftSchema.pick({
+  name: true,
+  expr: true,
+  labels: true,
+  annotations: true,
+}).extend({
+  series: z.object({ labels: sent(z.string()), value: z.number() }),
+});
+export type RuleExampleDto = z.infer<typeof RuleExampleSchema>;
+
+/** The alert for that series, and the default text of its message. */
+export const RuleMessageSchema = z.object({
+  labels: strings,
+  annotations: strings,
+  title: z.string(),
+  text: z.string(),
+});
+export type RuleMessageDto = z.infer<typeof RuleMessageSchema>;
+
+/** `POST /api/rules/message/test`: the same with the name of a receiver. */
+export const RuleMessageTestSchema = RuleExampleSchema.extend({ receiver: z.string().max(200) });

@@ -38,7 +38,7 @@ export const repairAlertLog = (
   const store = createTransitionStore({
     log,
     notifications: { changeFor: () => ({}) },
-    limitOf: () => null,
+    termsOf: () => ({ limit: null }),
     incidentOf: ({ incident }) => incident,
     suppressionOf: () => ({ silencedBy: [], inhibitedBy: null }),
   });

@@ -78,7 +78,7 @@ const start = (t: TestContext, first: readonly RuleGroup[], duty?: Duty) => {
     parts: () => ({ builtin: [], files, edited: [], settings: [] }),
     query,
     scheduler: createScheduler(clock),
-    limitOf: () => null,
+    termsOf: () => ({ limit: null }),
     templates: () =>
       createTemplates({
         externalLabels: {},

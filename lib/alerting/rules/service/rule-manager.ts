@@ -2,6 +2,7 @@ import type { Duty } from '#lib/alerting/duty.ts';
 import { TooManySeries } from '#lib/metrics/tsdb/appender.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { messageOf } from '#lib/model/message-of.ts';
+import { levelOf } from '#lib/model/rules/levels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { logQuery } from '#lib/query/service/query-stats.ts';
@@ -187,6 +188,14 @@ export class RuleManager {
     return this.#rules.get(id);
   }
 
+  /** A rule as it acts on one of its alerts. */
+  variantOf(id: string, labels: Labels): Rule | null {
+    const rule = this.#rules.get(id);
+    return rule === undefined
+      ? null
+      : (this.#options.variantsOf?.(rule)?.of(labels) ?? levelOf(rule, labels));
+  }
+
   stateOf(id: string): RuleState {
     return this.#states.get(id) ?? unevaluated;
   }
@@ -307,7 +316,7 @@ export class RuleManager {
       else write([], endedSeries(state.series, this.#states.get(id)?.series ?? new Map()), end);
     await this.#store(
       made.transitions.filter(({ alert }) => ours.has(alert.ruleId)),
-      (id, labels) => this.#variantOf(id, labels),
+      (id, labels) => this.variantOf(id, labels),
       made.touched.filter(({ ruleId }) => ours.has(ruleId)),
       extraEvents,
     ).catch((cause: unknown) => {
@@ -322,12 +331,6 @@ export class RuleManager {
     if (next !== null) await scheduler.run('rules', next, () => signal.throwIfAborted());
   }
 
-  /** A rule as it acts on one of its alerts. */
-  #variantOf(id: string, labels: Labels): Rule | null {
-    const rule = this.#rules.get(id);
-    return rule === undefined ? null : (this.#options.variantsOf?.(rule)?.of(labels) ?? rule);
-  }
-
   /** Lets `for` and `keep_firing_for` end on time instead of at the next interval. */
   #requestAtEndOfWaits(group: RuleGroup, at: Ms): void {
     const groupId = groupIdOf(group);
@@ -335,7 +338,7 @@ export class RuleManager {
       for (const { state, activeAt, keptSince, labels } of this.stateOf(id).alerts.values()) {
         const end =
           state === 'pending'
-            ? activeAt + (this.#variantOf(id, labels)?.forMs ?? 0)
+            ? activeAt + (this.variantOf(id, labels)?.forMs ?? 0)
             : (keptSince ?? -Infinity) + keepFiringForMs;
         if (end > at && end < at + group.intervalMs) this.#schedule.request(groupId, end);
       }

@@ -14,7 +14,7 @@ import { groupView, rulesAt } from './past-rules.ts';
 import { UI_SETTINGS } from './rule-groups.ts';
 import type { RuleManager } from './rule-manager.ts';
 
-export interface RulesServiceOptions extends Pick<RulesService, 'defaults' | 'edit' | 'preview'> {
+export interface RulesServiceOptions extends Pick<RulesService, 'defaults' | 'edit' | 'preview' | 'example'> {
   readonly clock: Clock;
   readonly log: StateLog;
   readonly manager: Pick<RuleManager, 'groups' | 'stateOf' | 'evaluationOf'>;
@@ -84,5 +84,6 @@ export const createRulesService = (options: RulesServiceOptions): RulesService =
     defaults: options.defaults,
     edit: options.edit,
     preview: options.preview,
+    example: options.example,
   };
 };

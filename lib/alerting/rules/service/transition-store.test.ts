@@ -60,7 +60,7 @@ const eventsOf = async (
   const store = createTransitionStore({
     log,
     notifications: { changeFor: () => ({}) },
-    limitOf: limitText,
+    termsOf: ({ expr }) => ({ limit: limitText(expr) }),
     incidentOf: () => undefined,
     suppressionOf: () => suppression,
   });
@@ -119,7 +119,7 @@ test('an event is as severe as the alert that fires, and belongs to its node and
 
 test('a sentence names what the alert is about: the node, or else the next larger place', async () => {
   const labels = { job: 'j', monitor: 'm', instance: 'i:1', cluster: 'c', node: 'n' };
-  const names = ['job', 'monitor', 'instance', 'cluster', 'node'] as const;
+  const names = ['job', 'monitor', 'cluster', 'instance', 'node'] as const;
   const titles = await Promise.all(
     [0, 1, 2, 3, 4, 5].map(async (count) => {
       const some = Object.fromEntries(names.slice(0, count).map((name) => [name, labels[name]]));
@@ -130,7 +130,7 @@ test('a sentence names what the alert is about: the node, or else the next large
   );
   assert.deepEqual(titles, [
     'Slow is firing.',
-    ...['j', 'm', 'i:1', 'c', 'n'].map((subject) => `Slow is firing for ${subject}.`),
+    ...['j', 'm', 'c', 'i:1', 'n'].map((subject) => `Slow is firing for ${subject}.`),
   ]);
 });
 

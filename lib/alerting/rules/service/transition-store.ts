@@ -2,6 +2,7 @@ import type { Matched } from '#lib/alerting/context.ts';
 import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import { subjectOf } from '#lib/model/alerts/subject.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -11,21 +12,9 @@ import type { AlertTransition } from '../alerting.ts';
 import { clusterOf } from '../cluster-label.ts';
 import type { Alert, Rule } from '../rule.ts';
 import { severityOf } from '../severity-label.ts';
+import type { TermsOf } from '../terms.ts';
 
-/** The threshold of an alerting rule's expression, as in `> 3`; null: it has none. */
-type LimitOf = (expr: string) => string | null;
-
-const subjectOf = (labels: Alert['labels']): string | null =>
-  labels.node ??
-  labels.cluster ??
-  labels.instance ??
-  labels.watchdog ??
-  labels.monitor ??
-  labels.job ??
-  labels.service ??
-  null;
-
-const alertStatus = (alert: Alert, rule: Rule | null, limitOf: LimitOf): AlertStatus => ({
+const alertStatus = (alert: Alert, rule: Rule | null, termsOf: TermsOf): AlertStatus => ({
   id: alert.id,
   ruleId: alert.ruleId,
   rule: alert.labels.alertname ?? rule?.name ?? alert.ruleId,
@@ -37,7 +26,7 @@ const alertStatus = (alert: Alert, rule: Rule | null, limitOf: LimitOf): AlertSt
   since: alert.activeAt,
   firedAt: alert.firedAt,
   value: Number.isFinite(alert.value) ? alert.value : null,
-  limit: rule === null ? null : limitOf(rule.expr),
+  ...(rule === null ? { limit: null } : termsOf(rule, alert.labels)),
   forMs: rule?.forMs ?? 0,
   incident: alert.incident,
   expr: rule?.expr,
@@ -69,12 +58,13 @@ const statusEvent = (
   status: AlertStatus,
   title: Text,
 ): EventDraft => {
-  const { expr, keptSince, held, incident, silencedBy, inhibitedBy, generatorUrl, ...others } = status;
+  const { unit, expr, keptSince, held, incident, silencedBy, inhibitedBy, generatorUrl, ...others } = status;
   const { acknowledgement: _kept, ...rest } = others; // it changes only by its own events
   const alert: JsonObject = {
     ...rest,
     ...(incident === undefined ? {} : { incident }),
     ...(held === undefined ? {} : { held }),
+    ...(unit ? { unit } : {}),
     ...(expr === undefined ? {} : { expr }),
     ...(silencedBy === undefined ? {} : { silencedBy }),
     ...(inhibitedBy === undefined ? {} : { inhibitedBy }),
@@ -119,12 +109,12 @@ export const suppressionEvent = (status: AlertStatus, suppression: Suppression):
 const alertEvents = (
   transition: AlertTransition,
   rule: Rule | null,
-  { limitOf, suppressionOf }: Pick<TransitionStoreOptions, 'limitOf' | 'suppressionOf'>,
+  { termsOf, suppressionOf }: Pick<TransitionStoreOptions, 'termsOf' | 'suppressionOf'>,
   at: Ms,
 ): EventDraft[] => {
   const kind = loggedStateOf(transition);
   if (kind === null) return [];
-  const status = alertStatus(transition.alert, rule, limitOf);
+  const status = alertStatus(transition.alert, rule, termsOf);
   const title = titleOf(status, kind, transition.from === 'pending', at);
   const suppression = kind === 'firing' ? suppressionOf(transition.alert, at) : null;
   return [
@@ -136,7 +126,7 @@ const alertEvents = (
 export interface TransitionStoreOptions {
   readonly log: StateLog;
   readonly notifications: Pick<Notifications, 'changeFor'>;
-  readonly limitOf: LimitOf;
+  readonly termsOf: TermsOf;
   readonly incidentOf: (alert: Alert) => string | undefined;
   readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
 }

@@ -26,8 +26,8 @@ export interface HeartbeatOptions {
 const REST_MS = 1000;
 const TIMEOUT_MS = 10_000;
 const WATCHDOG = {
-  name: 'Watchdog',
-  summary: 'Quorate works. If this message stops, it no longer notifies anybody.',
+  labels: { alertname: 'Watchdog', severity: 'info' },
+  annotations: { summary: 'Quorate works. If this message stops, it no longer notifies anybody.' },
 };
 
 /**

@@ -5,28 +5,33 @@ import fc from 'fast-check';
 
 import { limitText } from '#lib/alerting/rules/expr.ts';
 
-import { alertExprFor, COMPARISONS, conditionOf, exprOf, MATCH_OPS } from './condition.ts';
+import { COMPARISONS } from './comparison.ts';
+import { AGGREGATIONS, alertExprFor, conditionOf, exprOf, MATCH_OPS } from './condition.ts';
 import { SIGNAL_IDS } from './signals.ts';
 
-const text = fc.string({ unit: fc.constantFrom(...'ab."\\{}> 1,=集\n') });
+const text = fc.string({ unit: fc.constantFrom(...'ab."\\{}> 1,=集\n)', ' / ') });
+const selection = {
+  metric: fc.constantFrom('up', 'job:errors', 'http.server.requests', 'a"} or {"b'),
+  filters: fc.array(
+    fc.oneof(
+      fc.record({ name: fc.constantFrom('job', 'k8s.pod'), op: fc.constantFrom('=', '!='), value: text }),
+      fc.record({
+        name: fc.constant('code'),
+        op: fc.constantFrom(...MATCH_OPS),
+        value: fc.constant('5\\d+'),
+      }),
+    ),
+    { maxLength: 3 },
+  ),
+};
+const metric = { kind: fc.constant('metric'), ...selection, window: fc.constantFrom('', '5m') };
+const by = fc.subarray(['job', 'code']);
+const none = fc.constant(null);
 const subject = fc.oneof(
   fc.record({ kind: fc.constant('signal'), signal: fc.constantFrom(...SIGNAL_IDS), scope: text }),
-  fc.record({
-    kind: fc.constant('metric'),
-    metric: fc.constantFrom('up', 'job:errors', 'http.server.requests', 'a"} or {"b'),
-    filters: fc.array(
-      fc.oneof(
-        fc.record({ name: fc.constantFrom('job', 'k8s.pod'), op: fc.constantFrom('=', '!='), value: text }),
-        fc.record({
-          name: fc.constant('code'),
-          op: fc.constantFrom(...MATCH_OPS),
-          value: fc.constant('5\\d+'),
-        }),
-      ),
-      { maxLength: 3 },
-    ),
-    window: fc.constantFrom('', '5m'),
-  }),
+  fc.record({ ...metric, aggregation: fc.constant(''), by: fc.constant([]), whole: none }),
+  fc.record({ ...metric, aggregation: fc.constantFrom(...AGGREGATIONS), by, whole: none }),
+  fc.record({ ...metric, aggregation: fc.constant('sum'), by, whole: fc.record(selection) }),
 );
 
 test('a condition gives valid PromQL with its threshold, and is read back from it, whatever the names', () => {

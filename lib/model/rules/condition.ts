@@ -1,11 +1,11 @@
-import type { Matcher } from '#lib/model/series/matcher.ts';
-
-import { comparedPart } from '../query/parts.ts';
+import type { Matcher } from '../series/matcher.ts';
+import { comparedPart, COMPARISONS } from './comparison.ts';
+import type { ComparisonOp } from './comparison.ts';
 import { SIGNAL_IDS, SIGNALS } from './signals.ts';
 import type { SignalId } from './signals.ts';
 
-export const COMPARISONS = ['>', '>=', '<', '<=', '==', '!='] as const;
 export const MATCH_OPS = ['=', '!=', '=~', '!~'] as const;
+export const AGGREGATIONS = ['sum', 'avg', 'max', 'min'] as const;
 
 export interface SignalSubject {
   readonly kind: 'signal';
@@ -13,19 +13,27 @@ export interface SignalSubject {
   /** One cluster, host or service; empty: all. */
   readonly scope: string;
 }
-export interface MetricSubject {
-  readonly kind: 'metric';
+export interface Selection {
   readonly metric: string;
   readonly filters: readonly Matcher[];
+}
+export interface MetricSubject extends Selection {
+  readonly kind: 'metric';
   /** The window of its rate, such as `5m`; empty: its own value. */
   readonly window: string;
+  /** Empty: each series by itself. */
+  readonly aggregation: (typeof AGGREGATIONS)[number] | '';
+  /** The labels whose values are aggregated separately. */
+  readonly by: readonly string[];
+  /** For a share: what it is divided by, read and aggregated in the same way. */
+  readonly whole: Selection | null;
 }
 export type Subject = SignalSubject | MetricSubject | { readonly kind: 'query'; readonly query: string };
 
 /** What the builder edits. Only its expression is stored, so the two can't drift apart. */
 export interface Condition {
   readonly subject: Subject;
-  readonly op: (typeof COMPARISONS)[number];
+  readonly op: ComparisonOp;
   /** A number, or empty until it is typed. */
   readonly threshold: string;
 }
@@ -45,15 +53,25 @@ export const selectorOf = (metric: string, filters: readonly Matcher[] = []): st
   return texts.length === 0 ? metric : `${metric}{${texts.join(', ')}}`;
 };
 
-const queryOf = (subject: Subject): string => {
+const readingOf = ({ metric, filters }: Selection, { window, aggregation, by }: MetricSubject): string => {
+  const selector = selectorOf(metric, filters);
+  const each = window === '' ? selector : `rate(${selector}[${window}])`;
+  return aggregation === ''
+    ? each
+    : `${aggregation}${by.length === 0 ? '' : ` by (${by.join(', ')}) `}(${each})`;
+};
+
+/** The PromQL of a subject; empty until it has its metrics. */
+export const queryOf = (subject: Subject): string => {
   if (subject.kind === 'query') return subject.query;
   if (subject.kind === 'signal') {
     const { query, scope } = SIGNALS[subject.signal];
     return query(subject.scope === '' ? '' : filterText({ name: scope, op: '=', value: subject.scope }));
   }
-  if (subject.metric === '') return '';
-  const selector = selectorOf(subject.metric, subject.filters);
-  return subject.window === '' ? selector : `rate(${selector}[${subject.window}])`;
+  const parts = subject.whole === null ? [subject] : [subject, subject.whole];
+  return parts.some(({ metric }) => metric === '')
+    ? ''
+    : parts.map((part) => readingOf(part, subject)).join(' / ');
 };
 
 /** The PromQL of a condition; empty until it has a metric. */
@@ -67,15 +85,35 @@ const filtersIn = (text: string): Matcher[] =>
     value: unquoted(value),
   }));
 
-const metricSubjectOf = (query: string): MetricSubject | null => {
-  const [, selector = query, window = ''] = /^rate\((.*)\[(\w+)\]\)$/s.exec(query) ?? [];
+const readingIn = (query: string): MetricSubject | null => {
+  const [, written, by, each = query] =
+    /^(sum|avg|max|min)(?: by \((\w+(?:, \w+)*)\) )?\((.*)\)$/s.exec(query) ?? [];
+  const [, selector = each, window = ''] = /^rate\((.*)\[(\w+)\]\)$/s.exec(each) ?? [];
   const [, plain, inBraces = '', metric = plain, filters = inBraces] = SELECTOR.exec(selector) ?? [];
   return metric === undefined || /[^\s,]/.test(filters.replaceAll(FILTER, ''))
     ? null
-    : { kind: 'metric', metric: unquoted(metric), filters: filtersIn(filters), window };
+    : {
+        kind: 'metric',
+        metric: unquoted(metric),
+        filters: filtersIn(filters),
+        window,
+        aggregation: AGGREGATIONS.find((name) => name === written) ?? '',
+        by: by?.split(', ') ?? [],
+        whole: null,
+      };
 };
 
-const subjectOf = (query: string): Subject => {
+const metricSubjectOf = (query: string): MetricSubject | null => {
+  const slash = query.replaceAll(new RegExp(STRING, 'gu'), (text) => '"'.repeat(text.length)).indexOf(' / ');
+  if (slash === -1) return readingIn(query);
+  const [part, whole] = [readingIn(query.slice(0, slash)), readingIn(query.slice(slash + 3))];
+  if (part?.aggregation !== 'sum' || whole === null) return null;
+  const share = { ...part, whole: { metric: whole.metric, filters: whole.filters } };
+  return queryOf(share) === query ? share : null;
+};
+
+/** What the builder shows for a query. */
+export const subjectOf = (query: string): Subject => {
   const filters = filtersIn(query);
   const signals = SIGNAL_IDS.map((signal): SignalSubject => ({
     kind: 'signal',

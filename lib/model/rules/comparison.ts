@@ -1,0 +1,75 @@
+import type { SyntaxNode } from '@lezer/common';
+import { parser } from '@prometheus-io/lezer-promql';
+
+export const COMPARISONS = ['>', '>=', '<', '<=', '==', '!='] as const;
+export type ComparisonOp = (typeof COMPARISONS)[number];
+
+/** What messages call each. */
+export const OP_WORDS = {
+  '>': 'above',
+  '>=': 'least',
+  '<': 'below',
+  '<=': 'most',
+  '==': 'equal',
+  '!=': 'unequal',
+} as const;
+
+const opOf = (node: SyntaxNode | null, expr: string): ComparisonOp | undefined => {
+  const operator = node?.name === 'BinaryExpr' ? node.firstChild?.nextSibling : null;
+  return COMPARISONS.find((op) => operator != null && op === expr.slice(operator.from, operator.to));
+};
+
+/** What an expression compares with something, as `load` in `load > 8`; without a comparison, all of it. */
+export const comparedPart = (expr: string): string => {
+  const whole = parser.parse(expr).topNode.firstChild;
+  const left = opOf(whole, expr) && whole?.firstChild;
+  return left == null ? expr : expr.slice(left.from, left.to);
+};
+
+/** The comparison that the values of a rule come from. */
+export interface Comparison {
+  readonly query: string;
+  readonly op: ComparisonOp;
+  /** NaN: it isn't a plain number. */
+  readonly threshold: number;
+  /** False: `and` or `unless` adds conditions. */
+  readonly isWhole: boolean;
+  /** The expression with another threshold. */
+  readonly withThreshold: (threshold: number) => string;
+}
+
+/** Longer expressions are generated, and too slow to parse for each row of a list. */
+const MAX_DESCRIBED = 20_000;
+
+const FILTERS: ReadonlySet<string | undefined> = new Set(['And', 'Unless']);
+
+/** Finds `a > 1` also in `(a > 1) and b`. Null: there is no comparison that filters. */
+export const comparisonIn = (expr: string): Comparison | null => {
+  let node = expr.length > MAX_DESCRIBED ? null : parser.parse(expr).topNode.firstChild;
+  while (
+    node?.name === 'ParenExpr' ||
+    (node?.name === 'BinaryExpr' && FILTERS.has(node.firstChild?.nextSibling?.name))
+  )
+    node = node.firstChild;
+  const [op, left, right] = [opOf(node, expr), node?.firstChild, node?.lastChild];
+  if (op === undefined || left == null || right == null || node?.getChild('BoolModifier') != null)
+    return null;
+  const { from, to } = right;
+  return {
+    query: expr.slice(left.from, left.to),
+    op,
+    isWhole: /^[\s()]*$/.test(expr.slice(0, left.from) + expr.slice(to)),
+    threshold: Number(expr.slice(from, to).trim() || Number.NaN),
+    withThreshold: (threshold) => `${expr.slice(0, from)}${threshold}${expr.slice(to)}`,
+  };
+};
+
+/** 1 if higher values are worse, -1 if lower ones are, and 0 for `==` and `!=`. */
+export const directionOf = (op: ComparisonOp): number =>
+  Number(op.startsWith('>')) - Number(op.startsWith('<'));
+
+/** Whether a value meets a comparison. */
+export const meets = (value: number, op: ComparisonOp, threshold: number): boolean =>
+  value === threshold
+    ? op.endsWith('=') && op !== '!='
+    : op === '!=' || directionOf(op) * (value - threshold) > 0;

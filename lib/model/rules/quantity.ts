@@ -1,0 +1,67 @@
+import { QUANTITY, UNIT } from '../alerts/rule-annotations.ts';
+import type { Labels } from '../series/labels.ts';
+import { UNIT_IDS } from '../units/scales.ts';
+import { outlineOf, unitOf } from '../units/unit-of.ts';
+import { comparisonIn } from './comparison.ts';
+import type { Comparison } from './comparison.ts';
+import { subjectOf } from './condition.ts';
+import type { Subject } from './condition.ts';
+import { SIGNALS } from './signals.ts';
+
+/** What a rule measures. */
+export interface Quantity {
+  /** Null: the rule compares nothing, and has no subject. */
+  readonly comparison: Comparison | null;
+  readonly subject: Subject | null;
+  /** What its author calls it; empty: nothing. */
+  readonly title: string;
+  /** Empty: it isn't known. */
+  readonly unit: string;
+}
+
+/** `bytes` is left to mean binary multiples, as in dashboards. */
+const SPELLINGS: ReadonlyMap<string, string> = new Map([
+  ['seconds', 's'],
+  ['milliseconds', 'ms'],
+  ['ratio', 'percentunit'],
+]);
+const HUMANIZED = /\$value\s*\|\s*humanize(Percentage|Duration)|humanize(Percentage|Duration)\s+\$value\b/;
+const TIME_SPAN = /^(?=[^*/%^]*$).*(?:-\s*time\(\)|time\(\)\s*-)/s;
+
+const unitOfQuery = (query: string, subject: Subject): string => {
+  if (subject.kind === 'signal') return SIGNALS[subject.signal].unit ?? '';
+  const unit = unitOf(query);
+  if (unit !== null) return UNIT_IDS[unit];
+  if (subject.kind === 'query') return TIME_SPAN.test(outlineOf(query)) ? 's' : '';
+  if (subject.whole !== null) return '';
+  if (subject.window !== '') return subject.metric.endsWith('_bytes_total') ? 'Bps' : '';
+  return /^quorate_\w+_ratio$/.test(subject.metric) ? 'percentunit' : '';
+};
+
+/** The same rules are described at each evaluation, and in each refresh of their list. */
+const known = new Map<string, Omit<Quantity, 'title'>>();
+const MAX_KNOWN = 10_000;
+
+const read = (expr: string): Omit<Quantity, 'title'> => {
+  const comparison = comparisonIn(expr);
+  if (comparison === null) return { comparison, subject: null, unit: '' };
+  const subject = subjectOf(comparison.query);
+  return { comparison, subject, unit: unitOfQuery(comparison.query, subject) };
+};
+
+/** The unit is that of the rule's annotation, or else follows from its query, or from how its templates write the value. */
+export const quantityOf = ({
+  expr,
+  annotations,
+}: {
+  readonly expr: string;
+  readonly annotations: Labels;
+}): Quantity => {
+  if (known.size >= MAX_KNOWN) known.clear();
+  const found = known.get(expr) ?? read(expr);
+  known.set(expr, found);
+  const { [UNIT]: unit = '', [QUANTITY]: title = '', summary = '', description = '' } = annotations;
+  const [, piped, called = piped] = HUMANIZED.exec(`${summary} ${description}`) ?? [];
+  const humanized = called === undefined ? '' : called === 'Duration' ? 's' : 'percentunit';
+  return { ...found, title, unit: (SPELLINGS.get(unit) ?? unit) || found.unit || humanized };
+};

@@ -1,52 +1,14 @@
 import { Choice } from '#components/marks/choice.tsx';
-import { Field } from '#components/marks/field.tsx';
+import { NumberField } from '#components/marks/quantity-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { isReduced } from '#lib/dashboards/dashboard.ts';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
 import { isLast } from '#lib/dashboards/reducers.ts';
 import type { Tone } from '#lib/dashboards/style.ts';
 import { basicUnitOf, unitIdOf } from '#lib/dashboards/units.ts';
+import { COMMON_UNITS } from '#lib/model/units/scales.ts';
 
-const UNITS = Object.entries({
-  none: '1,234',
-  short: '1.23K',
-  percent: '% (0–100)',
-  percentunit: '% (0–1)',
-  s: 's',
-  ms: 'ms',
-  µs: 'µs',
-  ns: 'ns',
-  decbytes: 'B, kB, MB',
-  bytes: 'B, KiB, MiB',
-  Bps: 'B/s',
-  bps: 'b/s',
-  ops: 'ops/s',
-  reqps: 'req/s',
-  celsius: '°C',
-  hertz: 'Hz',
-  watt: 'W',
-});
 const USUAL = ['last', 'mean', 'min', 'max', 'sum'] as const;
-
-const NumberField = ({
-  label,
-  value,
-  onChange,
-}: {
-  label: string;
-  value: number | null | undefined;
-  onChange: (value: number | null) => void;
-}) => (
-  <Field label={label}>
-    <input
-      className="field"
-      type="number"
-      step="any"
-      defaultValue={value ?? ''}
-      onChange={({ target }) => onChange(target.value === '' ? null : target.valueAsNumber)}
-    />
-  </Field>
-);
 
 /** The unit, the bounds and the thresholds of a panel. */
 export const StyleFields = ({ panel, change }: { panel: Panel; change: (part: Partial<Panel>) => void }) => {
@@ -54,7 +16,7 @@ export const StyleFields = ({ panel, change }: { panel: Panel; change: (part: Pa
   const { kind, style = {} } = panel;
   const { thresholds = [] } = style;
   const unit = unitIdOf(panel);
-  const units = UNITS.filter(([id]) => kind !== 'heat' || basicUnitOf(id) !== null);
+  const units = COMMON_UNITS.filter(([id]) => kind !== 'heat' || basicUnitOf(id) !== null);
   const reducer = panel.reducer === undefined || isLast(panel.reducer) ? 'last' : panel.reducer;
   const stepFor = (tone: Tone) => thresholds.find((step) => step.tone === tone && step.from !== null);
   const setThreshold = (tone: Tone, from: number | null): void => {
@@ -100,6 +62,7 @@ export const StyleFields = ({ panel, change }: { panel: Panel; change: (part: Pa
           <NumberField
             key={end}
             label={t(`dashboards.${end}`)}
+            unit={unit}
             value={style[end]}
             onChange={(value) => change({ style: { ...style, [end]: value } })}
           />
@@ -110,6 +73,7 @@ export const StyleFields = ({ panel, change }: { panel: Panel; change: (part: Pa
           <NumberField
             key={tone}
             label={t(`dashboards.${tone}`) + (style.isRelative === true ? ' (%)' : '')}
+            unit={style.isRelative === true ? 'percent' : unit}
             value={stepFor(tone)?.from}
             onChange={(from) => setThreshold(tone, from)}
           />

@@ -2,7 +2,8 @@ import { fromLines, toLines } from '#components/rules/label-text.ts';
 import type { IndicatorDto, ObjectiveDraftDto } from '#lib/alerting/objectives/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { isRunbookUrl } from '#lib/model/alerts/rule-annotations.ts';
-import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { parseQuantity, parseSpan } from '#lib/model/units/parse-quantity.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -57,6 +58,12 @@ export const formOf = (objective: ObjectiveDraftDto | null): ObjectiveForm => {
   };
 };
 
+/** NaN: the text is no quantity in that unit. */
+const numberIn = (text: string, unit: string): number => {
+  const value = parseQuantity(text, unit, 1);
+  return typeof value === 'number' ? value : Number.NaN;
+};
+
 /** Null: a field is still empty or invalid. */
 const indicatorOf = ({ kind, good, total, threshold, ...form }: ObjectiveForm): IndicatorDto | null => {
   const subject = form.subject.trim();
@@ -66,14 +73,14 @@ const indicatorOf = ({ kind, good, total, threshold, ...form }: ObjectiveForm): 
   if (kind === 'cluster') return { kind, cluster: subject };
   if (kind === 'targets') return { kind, job: subject };
   if (kind === 'errors') return { kind, service: subject };
-  const thresholdMs = parseDuration(threshold.trim()) ?? 0;
+  const thresholdMs = parseSpan(threshold) ?? 0;
   return thresholdMs > 0 ? { kind, service: subject, thresholdMs } : null;
 };
 
 /** The errors of the fields that aren't simply empty. */
 export const errorsOf = (form: ObjectiveForm): Partial<Record<keyof ObjectiveForm, MessageCode>> => {
-  const [target, days] = [Number(form.target), Number(form.days)];
-  const isThreshold = form.kind !== 'latency' || (parseDuration(form.threshold.trim()) ?? 0) > 0;
+  const [target, days] = [numberIn(form.target, 'percent'), numberIn(form.days, 'd')];
+  const isThreshold = form.kind !== 'latency' || (parseSpan(form.threshold) ?? 0) > 0;
   return {
     ...(target > 0 && target < 100 ? {} : { target: 'objectives.target-wrong' }),
     ...(days >= 7 && days <= 90 ? {} : { days: 'objectives.window-wrong' }),
@@ -98,8 +105,8 @@ export const draftOf = (
   return {
     name: form.name.trim(),
     indicator,
-    targetPercent: Number(form.target),
-    windowMs: Math.round(Number(form.days) * DAY_MS),
+    targetPercent: numberIn(form.target, 'percent'),
+    windowMs: Math.round(numberIn(form.days, 'd') * DAY_MS),
     labels: fromLines(form.labels) ?? {},
     annotations: {
       ...annotations,

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 
 import { Field } from '#components/marks/field.tsx';
+import { NumberField } from '#components/marks/quantity-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { WatchRequestDto } from '#lib/targets/api/schema.ts';
 
@@ -61,15 +62,13 @@ export const HttpFields = ({
           initial={bodyJson}
           onChange={(pairs) => onChange({ bodyJson: pairs })}
         />
-        <Field label={t('ui.watch.within')}>
-          <input
-            className="field"
-            type="number"
-            min={1}
-            value={maxResponseMs || ''}
-            onChange={(event) => onChange({ maxResponseMs: Number(event.target.value) })}
-          />
-        </Field>
+        <NumberField
+          label={t('ui.watch.within')}
+          unit="ms"
+          isUnitInLabel
+          value={maxResponseMs || null}
+          onChange={(ms) => onChange({ maxResponseMs: ms ?? 0 })}
+        />
       </div>
     </details>
   );

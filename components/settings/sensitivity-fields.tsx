@@ -1,4 +1,4 @@
-import { Field } from '#components/marks/field.tsx';
+import { NumberField } from '#components/marks/quantity-field.tsx';
 import { LimitChart } from '#components/sensitivity/limit-chart.tsx';
 import { useSensitivity } from '#components/sensitivity/use-sensitivity.ts';
 import { LoadingChart } from '#components/shell/failure.tsx';
@@ -45,20 +45,20 @@ export const SensitivityFields = ({
           // The report has the settings in use, which are the global ones only where the target has none.
           const inherited = target[key] == null ? report?.settings[key] : undefined;
           return (
-            <Field key={key} label={t(label)}>
-              <input
-                className="field w-full"
-                type="number"
-                min={0}
-                step="any"
-                placeholder={inherited === undefined ? undefined : String(inherited / unit)}
-                value={own == null ? '' : own / unit}
-                onChange={({ target: { valueAsNumber: typed } }) => {
-                  const next = key === 'budget' ? typed : Math.round(typed * unit);
-                  onChange({ ...changed, [key]: Number.isNaN(next) ? null : next });
-                }}
-              />
-            </Field>
+            <NumberField
+              key={key}
+              label={t(label)}
+              unit={key === 'budget' ? '' : 's'}
+              isUnitInLabel
+              usual={inherited === undefined ? '' : String(inherited / unit)}
+              value={own == null ? null : own / unit}
+              onChange={(typed) =>
+                onChange({
+                  ...changed,
+                  [key]: typed === null || key === 'budget' ? typed : Math.round(typed * unit),
+                })
+              }
+            />
           );
         })}
       </div>

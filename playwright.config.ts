@@ -13,6 +13,7 @@ const BUILDS = ['package.spec.ts', 'sub-path.spec.ts'];
 
 /** These mostly wait for timeouts or restarts, so they can run beside the others. */
 const WAITING = [
+  'chart-alerts',
   'checks',
   'damaged-files',
   'durability',

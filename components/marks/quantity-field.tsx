@@ -19,8 +19,6 @@ interface Typed {
   readonly text: string;
   readonly unit: string;
   readonly value: string;
-  /** The field's value when this was typed. A form may keep that instead of an invalid one. */
-  readonly replaced: string;
   /** The value before the first key, whose multiple a number without a symbol keeps. */
   readonly previous: number | null;
 }
@@ -56,9 +54,7 @@ export const QuantityField = ({
   const lang = useLang();
   const note = useId();
   const [last, setLast] = useState<Typed | null>(null);
-  const isCurrent =
-    last?.unit === unit &&
-    (last.value === value || (last.value === INVALID && ['', last.replaced].includes(value)));
+  const isCurrent = last?.unit === unit && (last.value === value || (last.value === INVALID && value === ''));
   const written = (number: number | null): string =>
     number === null
       ? ''
@@ -67,7 +63,7 @@ export const QuantityField = ({
         : thresholdText(number, unit, lang, false).replace('\u00a0', ' ');
   const { text, previous } = isCurrent
     ? last
-    : { text: written(numberIn(value)), previous: isUnitInLabel ? 1 : (numberIn(value) ?? numberIn(usual)) };
+    : { text: written(numberIn(value)), previous: isUnitInLabel ? 1 : numberIn(value) || numberIn(usual) };
   const read = text.trim() === '' ? null : parseQuantity(text, unit, previous);
   const explain = (fault: QuantityFault): string => {
     if (fault.fault === 'ambiguous') return t('quantity.ambiguous', fault);
@@ -86,7 +82,7 @@ export const QuantityField = ({
   const type = (next: string): void => {
     const number = next.trim() === '' ? '' : parseQuantity(next, unit, previous);
     const result = typeof number === 'object' ? INVALID : String(number);
-    setLast({ text: next, unit, value: result, replaced: value, previous });
+    setLast({ text: next, unit, value: result, previous });
     onChange(result);
   };
   return (
@@ -126,10 +122,13 @@ export const NumberField = ({
 }: Omit<React.ComponentProps<typeof QuantityField>, 'value' | 'onChange'> & {
   value: number | null | undefined;
   onChange: (value: number | null) => void;
-}) => (
-  <QuantityField
-    {...field}
-    value={String(value ?? '')}
-    onChange={(next) => next !== INVALID && onChange(numberIn(next))}
-  />
-);
+}) => {
+  const text = String(value ?? '');
+  // The form keeps its last valid value meanwhile.
+  const [invalidAt, setInvalidAt] = useState<string | null>(null);
+  const change = (next: string): void => {
+    setInvalidAt(next === INVALID ? text : null);
+    if (next !== INVALID) onChange(numberIn(next));
+  };
+  return <QuantityField {...field} value={invalidAt === text ? INVALID : text} onChange={change} />;
+};

@@ -40,13 +40,22 @@ const unitOfQuery = (query: string, subject: Subject): string => {
 
 /** The same rules are described at each evaluation, and in each refresh of their list. */
 const known = new Map<string, Omit<Quantity, 'title'>>();
-const MAX_KNOWN = 10_000;
+let knownCharacters = 0;
+const MAX_CHARACTERS = 4_000_000;
 
 const read = (expr: string): Omit<Quantity, 'title'> => {
   const comparison = comparisonIn(expr);
   if (comparison === null) return { comparison, subject: null, unit: '' };
   const subject = subjectOf(comparison.query);
   return { comparison, subject, unit: unitOfQuery(comparison.query, subject) };
+};
+
+const remember = (expr: string): Omit<Quantity, 'title'> => {
+  if (knownCharacters > MAX_CHARACTERS) known.clear();
+  knownCharacters = (known.size === 0 ? 0 : knownCharacters) + Math.max(expr.length, 200);
+  const found = read(expr);
+  known.set(expr, found);
+  return found;
 };
 
 /** The unit is that of the rule's annotation, or else follows from its query, or from how its templates write the value. */
@@ -57,9 +66,7 @@ export const quantityOf = ({
   readonly expr: string;
   readonly annotations: Labels;
 }): Quantity => {
-  if (known.size >= MAX_KNOWN) known.clear();
-  const found = known.get(expr) ?? read(expr);
-  known.set(expr, found);
+  const found = known.get(expr) ?? remember(expr);
   const { [UNIT]: unit = '', [QUANTITY]: title = '', summary = '', description = '' } = annotations;
   const [, piped, called = piped] = HUMANIZED.exec(`${summary} ${description}`) ?? [];
   const humanized = called === undefined ? '' : called === 'Duration' ? 's' : 'percentunit';

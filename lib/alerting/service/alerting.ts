@@ -220,7 +220,7 @@ const createRuleServices = (
     }),
     edit: (edits, groupEdits = []) => editRules(edits, groupEdits),
     example: (asked, signal) =>
-      runner.run({ timeoutMs: PREVIEW_MS, signal }, () => example(asked, clock.wall())),
+      runner.run({ timeoutMs: PREVIEW_MS, signal }, (bounds) => example(asked, clock.wall(), bounds)),
     preview: (query, signal) =>
       runner.run({ timeoutMs: PREVIEW_MS, signal }, (bounds) =>
         query.querySource === 'remote'

@@ -8,6 +8,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 import type { Queryable } from '#lib/query/promql/value.ts';
 import { createQueryMemory, samplesInHeap } from '#lib/query/service/query-memory.ts';
+import type { MemoryBounds } from '#lib/query/service/query-memory.ts';
 
 import type { Templates } from '../alerting.ts';
 import { exampleAlert } from '../example.ts';
@@ -47,12 +48,12 @@ export const createExpressions = ({ queryable, named, externalLabels, externalUr
   const memory = createQueryMemory(samplesInHeap(RULES_HEAP_SHARE));
   const query = (expr: string, at: Ms) =>
     memory.bounded((bounds) => instantQuery(parsed(expr), queryable, at, { ...bounds, isValueOnly: true }));
-  const plain = (): Templates =>
+  const plain = (evaluate = query): Templates =>
     createTemplates({
       externalLabels: externalLabels(),
       externalUrl: externalUrl(),
       *query(expr, at) {
-        return vectorOf(yield* query(expr, at));
+        return vectorOf(yield* evaluate(expr, at));
       },
     });
   let current = plain();
@@ -64,9 +65,10 @@ export const createExpressions = ({ queryable, named, externalLabels, externalUr
     templates: (): Templates => templates(),
     /** Call it when the external labels or the external URL have changed. */
     configure: (): void => void (current = plain()),
-    example: ({ series, ...draft }: RuleExample, at: Ms): Task<AlertContent> =>
+    /** @param bounds those of a user's query, since a draft must not take the memory of the rules */
+    example: ({ series, ...draft }: RuleExample, at: Ms, bounds: MemoryBounds): Task<AlertContent> =>
       exampleAlert(draft, series, at, {
-        templates: templates(plain()),
+        templates: templates(plain((expr, when) => instantQuery(parsePromql(expr), queryable, when, bounds))),
         named: named(),
         externalLabels: externalLabels(),
       }),

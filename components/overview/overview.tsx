@@ -173,9 +173,12 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
           <div className="mt-1.5 mb-5 flex items-start gap-x-6">
             <Verdict clusters={clusters} services={services} />
             {!isFleetAlone && clusters.length > 0 && <Totals clusters={sorted} />}
-            <span className="wide flex">
+            {/* With a fixed width, neither button moves when the other one appears. */}
+            <span className="wide flex w-40 flex-none">
               <AddButton />
-              <EmbedButton panel="overview" />
+              <span className="ml-auto flex">
+                <EmbedButton panel="overview" />
+              </span>
             </span>
           </div>
           {clusters.length + paused.length === 0 && <Nothing />}

@@ -194,7 +194,10 @@ test('so do Explore and the panels of a dashboard', async ({ page }) => {
   await openPage(page, `${product.url}/dashboards/${id}`);
   const charts: Chart[] = [];
   for (const { title } of panels) {
-    const value = page.getByRole('group', { name: title }).getByText(/^\d/).first();
+    const value = page
+      .getByRole('group', { name: title })
+      .getByText(/^[\d.]+[%K\s]/)
+      .first();
     await value.waitFor();
     await page.getByRole('button', { name: title }).click();
     charts.push({ name: title, shown: await shownBy(value), href: await hrefIn(page.getByRole('dialog')) });

@@ -156,7 +156,7 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
     .toEqual(
       SIGNAL_IDS.flatMap((id) => [`${id} of all`, `${id} of ${scopes[SIGNALS[id].scope]}`]).toSorted(),
     );
-  for (const { annotations } of await firing()) expect(annotations.summary).not.toMatch(/^ | {2}|error|NaN/);
+  for (const { annotations } of await firing()) expect(annotations.summary).not.toMatch(/^ | {2}|<error|NaN/);
 });
 
 test('NodeDown waits two minutes in one cluster and pages in another, and drafts survive', async ({

@@ -221,9 +221,9 @@ test('a past time shows the rules that were active then', async ({ page }) => {
   await openPage(page, `${product.url}/rules?at=${between}`);
   await expect(page.locator('h1')).toContainText(/\d+ rules, \d+ firing/);
   await expect(page.locator('[data-rule="Then"]')).toContainText('waiting for first evaluation');
-  await expect(page.locator('[data-rule="Then"]')).toContainText('up == 0');
+  await expect(page.locator('[data-rule="Then"]')).toContainText('up equal to 0');
   await page.keyboard.press('.');
-  await expect(page.locator('[data-rule="Then"]')).toContainText('up == 2');
+  await expect(page.locator('[data-rule="Then"]')).toContainText('up equal to 2');
   await openPage(page, `${product.url}/rules/${made.id}?at=${before}`);
   await expect(page.locator('h1')).toHaveText('Rule not found.');
 });

@@ -182,7 +182,7 @@ export const RuleEditor = ({
         )}
       </div>
       <Failure message={direct.error} className="mb-3" />
-      <div className="grid gap-8 border-b border-line-2 pb-4 xl:grid-cols-2">
+      <div className="grid gap-8 pb-4 xl:grid-cols-2">
         <section className="min-w-0" aria-label={t('ui.rules.tab.rule')}>
           <RuleTabs
             tabs={tabsOf(rule, readOnly)}
@@ -221,6 +221,17 @@ export const RuleEditor = ({
                     errors={errors}
                     readOnly={readOnly}
                     change={change}
+                    message={
+                      !readOnly &&
+                      form.kind === 'alert' &&
+                      draft.name !== '' &&
+                      previewed.preview !== undefined && (
+                        <MessagePreview
+                          draft={{ ...draft, labels: { ...group.settings.labels, ...draft.labels } }}
+                          series={previewed.preview.now}
+                        />
+                      )
+                    }
                     notify={
                       !isPast && (
                         <NotifyField
@@ -254,24 +265,18 @@ export const RuleEditor = ({
         </section>
         <section className="min-w-0" aria-label={t('ui.rules.result')}>
           <RuleResult draft={draft} results={previewed} spanMs={spanMs} now={now} />
-          {!readOnly && form.kind === 'alert' && draft.name !== '' && previewed.preview !== undefined && (
-            <MessagePreview
-              draft={{ ...draft, labels: { ...group.settings.labels, ...draft.labels } }}
-              series={previewed.preview.now}
-            />
-          )}
+          <Backtest
+            kind={form.kind}
+            severity={draft.labels.severity ?? ''}
+            draft={previewed.preview}
+            critical={previewed.critical}
+            saved={before.preview}
+            version={rule?.version ?? 0}
+            spanMs={spanMs}
+            now={now}
+          />
         </section>
       </div>
-      <Backtest
-        kind={form.kind}
-        severity={draft.labels.severity ?? ''}
-        draft={previewed.preview}
-        critical={previewed.critical}
-        saved={before.preview}
-        version={rule?.version ?? 0}
-        spanMs={spanMs}
-        now={now}
-      />
       {reviewing && rule !== null && (
         <SaveDialog
           draft={draft}

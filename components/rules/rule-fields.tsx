@@ -31,6 +31,7 @@ export const RuleFields = ({
   readOnly,
   change,
   notify,
+  message,
   children,
 }: {
   form: RuleForm;
@@ -38,6 +39,8 @@ export const RuleFields = ({
   readOnly: boolean;
   change: (part: Partial<RuleForm>) => void;
   notify: React.ReactNode;
+  /** Shown below the summary. */
+  message: React.ReactNode;
   /** Shown below the folded fields. */
   children: React.ReactNode;
 }) => {
@@ -94,6 +97,7 @@ export const RuleFields = ({
             isMono={false}
             placeholder={readOnly ? '' : t('builder.own-summary')}
           />
+          {message}
         </>
       )}
       <details

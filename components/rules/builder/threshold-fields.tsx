@@ -84,7 +84,7 @@ export const ThresholdFields = ({
           onChange={(value) => change({ [field]: value })}
         />
       ))}
-      {condition !== null && (
+      {condition !== null && directionOf(condition.op) !== 0 && (
         <Proposed
           proposal={proposal}
           op={condition.op}

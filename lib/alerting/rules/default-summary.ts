@@ -37,6 +37,7 @@ const whereOf = (rule: Rule, labels: Labels, named: SummaryOptions['named']): st
   const details = Object.entries(labels)
     .filter(([other]) => other !== label && !UNSAID.test(other) && !Object.hasOwn(rule.labels, other))
     .filter(([other]) => other !== 'device' || labels.mountpoint === undefined)
+    .filter(([other]) => other !== 'namespace' || label !== 'service')
     .slice(0, MAX_DETAILS)
     .map((pair) => pair.join('='))
     .join(', ');

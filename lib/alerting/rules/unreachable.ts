@@ -66,6 +66,8 @@ const warningOf = (rule: Checked, lang: Lang): Text[] => {
   const { left, op, limit } = comparison;
   // Other percentages may exceed 100%, such as the CPU use of a process.
   const isShare = unit.startsWith('percent') && (subject?.kind === 'signal' || rule.source === 'builtin');
+  // The use of a quota may get a little past it.
+  if (isShare && rule.source === 'builtin' && limit >= 1 && limit <= 1.1) return [];
   const [least, most] = isShare ? [0, 100 / scaleOf(unit).factor] : rangeOf(left);
   const end = directionOf(op) > 0 ? most : least;
   if (!Number.isFinite(end) || meets(end, op, limit)) return [];

@@ -59,6 +59,7 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
   read: [
     'post /api/v1/read',
     'post /api/silences/preview',
+    'post /api/rules/message',
     'post /api/rules/preview',
     'post /api/routing/preview',
     'post /api/rules/render',

@@ -97,7 +97,7 @@ const clock = (minutesBefore: number): string =>
   new Date(AT - minutesBefore * MINUTE).toLocaleTimeString('en', { hourCycle: 'h23' });
 
 test('each state of an alert is explained by what the user has to know about it', async () => {
-  const since = `up == 0 has been true since ${clock(10)}`;
+  const since = `Its condition has been true since ${clock(10)}`;
   for (const [changes, sentence] of [
     [{}, `${since} (value: 0). Firing since ${clock(8)}.`],
     [
@@ -114,7 +114,7 @@ test('each state of an alert is explained by what the user has to know about it'
     ],
     [
       { keptSince: AT - MINUTE },
-      `up == 0 stopped being true at ${clock(1)}. The alert keeps firing for a while (keep_firing_for) to avoid flapping.`,
+      `Its condition stopped being true at ${clock(1)}. The alert keeps firing for a while (keep_firing_for) to avoid flapping.`,
     ],
   ] as const)
     assert.deepEqual(await explained({ alerts: [status('a', changes)] }), [sentence]);

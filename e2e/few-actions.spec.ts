@@ -172,3 +172,19 @@ test.describe('with long names', () => {
     await expect(page.getByTestId('panel')).not.toContainText('resolved');
   });
 });
+
+test('the rule form says when a critical alert would reach nobody', async ({ page }) => {
+  await using running = new AsyncDisposableStack();
+  const own = running.adopt(await startProduct({}), async (started) => void (await started.stop()));
+  await own.change('POST /api/receivers', {
+    name: 'chat',
+    url: receiver.url,
+    matchers: ['severity="warning"'],
+  });
+  await openPage(page, `${own.url}/rules/new?expr=${encodeURIComponent('load > 1')}`);
+  await expect(page.getByTestId('audience')).toContainText('Goes to chat.');
+  await page.getByLabel('Critical from').fill('2');
+  await expect(page.getByTestId('audience')).toContainText(
+    'If critical: No receiver matches, so nobody is notified.',
+  );
+});

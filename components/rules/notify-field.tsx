@@ -35,6 +35,10 @@ const readRouted = async ([, alerts]: [string, Labels[]]): Promise<Routed> => ({
   chosen: alerts[0]?.[RECEIVER_LABEL],
 });
 
+/** Null asks nothing. */
+const useRouted = (alerts: Labels[] | null) =>
+  useSWR<Routed, Error>(alerts && ['/api/routing/preview', alerts], readRouted, { keepPreviousData: true });
+
 /** @param isComplete whether all labels of all alerts are known */
 const Audience = ({ routed, isComplete }: { routed: Routed; isComplete: boolean }) => {
   const t = useTranslations();
@@ -75,6 +79,7 @@ const Audience = ({ routed, isComplete }: { routed: Routed; isComplete: boolean 
 export const NotifyField = ({
   chosen,
   labels,
+  hasCritical,
   preview,
   forms,
   readOnly,
@@ -84,6 +89,8 @@ export const NotifyField = ({
   chosen: string;
   /** What the rule adds to the labels of each series. */
   labels: Labels;
+  /** Whether it has a critical threshold. Past that, the receivers of its warnings get nothing unless they take those alerts too. */
+  hasCritical: boolean;
   preview: PreviewDto | undefined;
   forms: readonly ReceiverFormDto[];
   readOnly: boolean;
@@ -97,9 +104,10 @@ export const NotifyField = ({
       ? [labels]
       : series.slice(0, MAX_SERIES).map((each) => ({ ...each.labels, ...labels })),
   );
-  const { data, error } = useSWR<Routed, Error>(['/api/routing/preview', alerts], readRouted, {
-    keepPreviousData: true,
-  });
+  const { data, error } = useRouted(alerts);
+  const critical = useRouted(
+    hasCritical ? alerts.map((each) => ({ ...each, severity: 'critical' })) : null,
+  ).data;
   const choices = data?.choices ?? [];
   const isComplete =
     series.length === alerts.length && !Object.values(labels).some((text) => text.includes('{{'));
@@ -135,6 +143,11 @@ export const NotifyField = ({
         {error === undefined
           ? data && <Audience routed={data} isComplete={isComplete} />
           : `${t('ui.failed')}: ${error.message}`}
+        {hasCritical && critical !== undefined && JSON.stringify(critical) !== JSON.stringify(data) && (
+          <span className="block">
+            {t('ui.rules.notify.if-critical')} <Audience routed={critical} isComplete />
+          </span>
+        )}
       </p>
       <Overlay open={isAdding} onClose={() => setAdding(false)} title={t('ui.receiver.add')} shape="drawer">
         <ReceiverForm

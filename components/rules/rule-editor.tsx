@@ -236,6 +236,7 @@ export const RuleEditor = ({
                       !isPast && (
                         <NotifyField
                           chosen={form.receiver}
+                          hasCritical={form.critical !== ''}
                           labels={{ ...group.settings.labels, ...draft.labels, alertname: draft.name }}
                           preview={previewed.preview}
                           forms={receiverForms}

@@ -7,9 +7,10 @@ import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import { createTranslator } from '#lib/messages/translator.ts';
 import type { Catalog, Translate } from '#lib/messages/translator.ts';
-import { memberName } from '#lib/model/clusters/member-name.ts';
+import { namesWithin } from '#lib/model/clusters/member-name.ts';
 import { namesBy, NO_TITLES } from '#lib/model/titles.ts';
 import type { NameOf, Titles } from '#lib/model/titles.ts';
+import { localInput, zoneOffsetMs } from '#lib/view/format/time.ts';
 
 /** Only the reader's language is loaded. Until it is there, the page shows the server's HTML. */
 const LOADERS: Readonly<Record<Lang, () => Promise<{ readonly default: Catalog }>>> = {
@@ -28,6 +29,8 @@ const catalogOf = (lang: Lang): Promise<Catalog> => {
 
 interface Translations {
   readonly lang: Lang;
+  /** Undefined: the browser's. */
+  readonly timeZone: string | undefined;
   readonly nameOf: NameOf;
   readonly translate: Translate;
   /** Names the day of times on other days than the given one. */
@@ -40,25 +43,41 @@ const TranslationsContext = createContext<Translations | null>(null);
 
 const never = (): (() => void) => () => undefined;
 
-export const LangProvider = ({ value: lang, children }: { value: Lang; children: React.ReactNode }) => {
+export const LangProvider = ({
+  value: lang,
+  timeZone,
+  serverZone = timeZone,
+  children,
+}: {
+  value: Lang;
+  /** Absent: the browser's. */
+  timeZone?: string | undefined;
+  /** Until hydration, sentences have the times of this zone. Absent: they are shown as the server sent them. */
+  serverZone?: string | undefined;
+  children: React.ReactNode;
+}) => {
   const catalog = use(catalogOf(lang));
   /** Null until hydration: the server doesn't know the user's day. */
   const today = useSyncExternalStore(
     never,
-    () => new Date().toDateString(),
+    () => localInput(new Date(), timeZone).slice(0, 10),
     () => null,
   );
   const translations = useMemo((): Translations => {
-    const translatorFor = (day: Date): Translate => createTranslator(lang, catalog, day);
-    const translateToday = today === null ? null : translatorFor(new Date(today));
+    const translatorFor = (day: Date): Translate => createTranslator(lang, catalog, day, timeZone);
+    const early = serverZone === undefined ? null : createTranslator(lang, catalog, undefined, serverZone);
+    const noon = Date.parse(`${today}T12:00Z`);
+    const translateToday =
+      today === null ? early : translatorFor(new Date(noon - zoneOffsetMs(noon, timeZone)));
     return {
       lang,
+      timeZone,
       nameOf: namesBy(NO_TITLES),
-      translate: createTranslator(lang, catalog),
+      translate: createTranslator(lang, catalog, undefined, timeZone),
       translatorFor,
       write: (text, nameOf) => translateToday?.(text, nameOf) ?? text.text,
     };
-  }, [lang, catalog, today]);
+  }, [lang, catalog, today, timeZone, serverZone]);
   return <TranslationsContext value={translations}>{children}</TranslationsContext>;
 };
 
@@ -79,6 +98,7 @@ const Renamed = ({ change, children }: { change: (outer: NameOf) => NameOf; chil
         translate(text, given);
     return {
       lang: outer.lang,
+      timeZone: outer.timeZone,
       nameOf,
       translate: named(outer.translate),
       translatorFor: (day) => named(outer.translatorFor(day)),
@@ -105,15 +125,7 @@ export const WithinCluster = ({
 }) => {
   const joined = members.join('\n');
   const change = useCallback(
-    (outer: NameOf): NameOf => {
-      const all = new Set(joined.split('\n'));
-      return (kind, name) => {
-        const shown = outer(kind, name);
-        return shown === name && (kind === 'node' || (kind === 'subject' && all.has(name)))
-          ? memberName(id, name, all)
-          : shown;
-      };
-    },
+    (outer: NameOf): NameOf => namesWithin(outer, id, joined.split('\n')),
     [id, joined],
   );
   return <Renamed change={change}>{children}</Renamed>;
@@ -121,6 +133,9 @@ export const WithinCluster = ({
 
 /** Returns a function that gives the text to show for an id. Messages do that by themselves. */
 export const useNameOf = (): NameOf => useContextTranslations().nameOf;
+
+/** The time zone that an embed was given; undefined: the browser's. */
+export const useTimeZone = (): string | undefined => useContextTranslations().timeZone;
 
 export const useLang = (): Lang => useContextTranslations().lang;
 
@@ -141,7 +156,7 @@ export const useTranslations = () => {
   );
 };
 
-/** Renders the server's sentences in the user's calendar and time zone, and unchanged until hydration. */
+/** Renders the server's sentences in the user's calendar and time zone. */
 export const useText = (): ((text: TextDto) => string) => {
   const { write } = useContextTranslations();
   return useCallback((text) => write(text), [write]);

@@ -142,7 +142,7 @@ test('a partition', { tag: '@phone' }, async ({ page }) => {
 
 test('a lost host', { tag: '@phone' }, async ({ page }) => {
   await fleet.kill(({ host }) => host === 'metal-1-2');
-  await checkPages(page, /Host metal-1-2: all 4 nodes/, /4 clusters are degraded/);
+  await checkPages(page, /Host metal-1-2\b.*ll (?:its )?4 nodes/s, /4 clusters are degraded/);
   expect(await alertNames()).not.toContain('MembersDisconnected');
   await page.getByTestId('summary').getByRole('link', { name: 'metal-1-2' }).first().click();
   await checkPage(page, 'host', [/metal-1-2: 0 of 4 nodes up/, /Safe to stop now/]);
@@ -157,6 +157,21 @@ test('a lost zone', async ({ page }) => {
   expect(pages.map(({ body }) => body.commonAnnotations.summary)).toContain('Zone us-east-1b is down.');
   await page.getByRole('button', { name: '21 more' }).click();
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(30);
+  // The first HTML has the headline, and it isn't that of the worst cluster.
+  for (const url of [page.url(), product.url, `${product.url}/topology`])
+    expect((await (await fetch(url)).text()).match(/<h1.*?<\/h1>/s)?.[0].replaceAll(/<[^>]*>/g, '')).toBe(
+      'Zone us-east-1b is down.',
+    );
+  await openPage(page, `${product.url}/alerts`);
+  for (const [width, height] of [
+    [390, 844],
+    [1440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    const lane = page.getByTestId('bands').locator('[data-lane]').filter({ hasText: 'NodeDown' });
+    await expect(lane).toHaveText(/^NodeDown × \d+Zone us-east-1b$/);
+    await expect(lane).toBeInViewport({ ratio: 0.99 });
+  }
   await openPage(page, `${product.url}/topology`);
   await page.getByRole('button', { name: 'us-east-1c' }).click();
   await expect(page.getByTestId('stop-answer')).toContainText('24 more clusters: 18 may stop working');

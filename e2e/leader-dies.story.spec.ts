@@ -174,7 +174,7 @@ test.describe('when the leader is killed', () => {
     await expect(alerts.getByTestId('alert-detail')).toHaveCount(0);
 
     const bands = alerts.getByTestId('bands');
-    await expect(bands.locator('[data-lane] [data-band="firing"]').first()).toBeAttached();
+    await expect(bands.locator('[data-lane] [data-word="critical"]').first()).toBeAttached();
     for (const mark of ['leader.elected', 'fault.injected'])
       await expect(bands.locator(`[data-mark="${mark}"]`).first()).toBeAttached();
     await bands.focus();

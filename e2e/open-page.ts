@@ -1,8 +1,8 @@
 import type { Page, Response } from '@playwright/test';
 
-/** Waits until the page responds to keys and clicks. Earlier input is lost. */
+/** Waits until the page responds to keys and clicks, and shows all its parts. Earlier input is lost. */
 export const untilAlive = (page: Page): Promise<void> =>
-  page.locator('body[data-alive]').waitFor({ state: 'attached' });
+  page.locator('body[data-alive]:not(:has([data-opening]))').waitFor({ state: 'attached' });
 
 /** Opens a page and waits until it is interactive, as a user would. */
 export const openPage = async (page: Page, address: string): Promise<Response | null> => {

@@ -40,6 +40,7 @@ const DRAWN = [
   'consensus/history/{role-history,successions}.ts',
   'dashboards/*.ts',
   'diagnosis/{incidents/places,incident-events}.ts',
+  'status/summaries/*.ts',
 ];
 
 const TESTS = ['**/*.test.ts', '**/contract.ts'];

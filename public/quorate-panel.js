@@ -16,6 +16,11 @@
     'refresh',
     'title',
     'unit',
+    'dashboard',
+    'variables',
+    'tz',
+    'background',
+    'header',
   ];
   const STYLE = `
     :host { display: block }

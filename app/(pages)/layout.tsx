@@ -6,7 +6,7 @@ import type { Metadata, Viewport } from 'next';
 import { ReaderProvider } from '#components/accounts/reader.tsx';
 import { Shell } from '#components/shell/shell.tsx';
 import { localeOf } from '#lib/messages/lang.ts';
-import { readFirst, readPreferences, readReader } from '#lib/pages/page.ts';
+import { readFirst, readPreferences, readReader, SERVER_ZONE } from '#lib/pages/page.ts';
 
 export const metadata: Metadata = {
   title: { default: 'Quorate', template: '%s · Quorate' },
@@ -22,7 +22,7 @@ export default async function RootLayout({ children }: { children: React.ReactNo
     <html lang={localeOf(lang)} data-theme={theme}>
       <body>
         <ReaderProvider value={reader}>
-          <Shell lang={lang} first={first}>
+          <Shell lang={lang} serverZone={SERVER_ZONE} first={first}>
             {children}
           </Shell>
         </ReaderProvider>

@@ -1,7 +1,8 @@
+import { FirstIncidents } from '#components/incidents/first-incidents.tsx';
 import { Overview } from '#components/overview/overview.tsx';
 import { FirstStart } from '#components/start/lazy-first-start.ts';
 import { systemNames } from '#lib/pages/forms.ts';
-import { readFirst, readFirstServices, readPreferences } from '#lib/pages/page.ts';
+import { readFirst, readFirstIncidents, readFirstServices, readPreferences } from '#lib/pages/page.ts';
 
 export const metadata = { title: 'Overview' };
 
@@ -12,5 +13,10 @@ export default async function OverviewPage({ searchParams }: PageProps<'/'>) {
     return <FirstStart systems={await systemNames()} />;
   const { at } = await searchParams;
   const time = typeof at === 'string' ? at : null;
-  return <Overview firstServices={{ at: time, read: await readFirstServices(time) }} />;
+  const [services, incidents] = await Promise.all([readFirstServices(time), readFirstIncidents(at)]);
+  return (
+    <FirstIncidents value={incidents}>
+      <Overview firstServices={{ at: time, read: services }} />
+    </FirstIncidents>
+  );
 }

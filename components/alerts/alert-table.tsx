@@ -5,13 +5,14 @@ import { TableHead } from '#components/marks/table-head.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
+import type { Equal } from '#lib/status/summaries/alert-rows.ts';
+import { folded, foldKey } from '#lib/status/summaries/alert-rows.ts';
 
 import { AcknowledgeButton, AcknowledgedBy } from './acknowledge.tsx';
 import { Elapsed, LastNotification, readingOf, whereOf } from './alert-cells.tsx';
 import { AlertDetail } from './alert-detail.tsx';
-import { folded, foldKey, useWhereOfAll } from './fold.ts';
-import type { Equal } from './fold.ts';
 import { AlertMark } from './marks.tsx';
+import { useWhereOfAll } from './use-where.ts';
 
 const COLUMNS = 8;
 

@@ -1,59 +1,38 @@
 'use client';
 
-import { useCallback, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { OwnerName } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
-import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
-import { Failure, Loading, LoadingChart } from '#components/shell/failure.tsx';
+import { Failure, Loading } from '#components/shell/failure.tsx';
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { SearchBox } from '#components/shell/search-box.tsx';
-import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto, AlertsDto } from '#lib/alerting/api/schema.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
-import type { AlertFilter } from '#lib/model/alerts/alert-filter.ts';
-import type { Ms } from '#lib/model/time.ts';
 
 import { AcknowledgeDialog } from './acknowledge.tsx';
 import { AlertTable } from './alert-table.tsx';
 import type { AlertGroup, Opened } from './alert-table.tsx';
-import { BandsChart, BandsTable } from './bands-chart.tsx';
-import { BandsLegend } from './bands-legend.tsx';
+import { AlertTimeline } from './alert-timeline.tsx';
 import { Names, Pager } from './pager.tsx';
 import { SilenceDrawer } from './silence-form.tsx';
 import { Silences } from './silences.tsx';
 import { useAlertRights } from './use-alert-rights.ts';
 import { Summary } from './summary.tsx';
 import { useFirstPage, useShownPage } from './use-pages.ts';
-import { useBands } from './use-bands.ts';
-import type { BandLane } from './use-bands.ts';
 
 const GROUPINGS = ['incident', 'cluster', 'time'] as const;
-const BANDS_DRAWN = 40;
-
-/** An alert that names only a node belongs to the node's clusters. */
-const useClustersOf = () => {
-  const { nodes } = useSnapshot();
-  return useCallback(
-    (labels: Readonly<Record<string, string>>): string[] | undefined =>
-      labels.cluster === undefined
-        ? nodes.get(labels.node ?? labels.instance ?? '')?.clusters.map(({ id }) => id)
-        : [],
-    [nodes],
-  );
-};
 
 const byTime = (alerts: readonly AlertDto[]): AlertGroup[] => [
   {
@@ -119,70 +98,6 @@ const useByCluster = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
     });
 };
 
-/** Sorts lanes like the list of alerts. Alerts that are no longer in the list follow, latest first. */
-const ordered = (lanes: readonly BandLane[], alerts: readonly AlertDto[]): BandLane[] => {
-  const place = new Map(alerts.map((alert, i) => [alert.id, i]));
-  const last = (lane: BandLane): Ms => lane.bands.at(-1)?.from ?? 0;
-  return lanes.toSorted(
-    (a, b) => (place.get(a.id) ?? Infinity) - (place.get(b.id) ?? Infinity) || last(b) - last(a),
-  );
-};
-
-const BandsSection = ({
-  alerts,
-  matches,
-  changed,
-}: {
-  alerts: readonly AlertDto[];
-  matches: AlertFilter;
-  changed: unknown;
-}) => {
-  const t = useTranslations();
-  const { text, spanMs } = useRange();
-  const { data, error, isTooMany } = useBands(spanMs, changed);
-  const clustersOf = useClustersOf();
-  const bands = useMemo(() => {
-    if (data === undefined) return undefined;
-    const listed = new Set(alerts.map(({ id }) => id));
-    const lanes = ordered(
-      data.lanes.filter(
-        (lane) =>
-          listed.has(lane.id) ||
-          matches({
-            ...lane,
-            clusters: clustersOf(lane.labels),
-            state: lane.bands.find(({ to }) => to === Infinity)?.state ?? '',
-          }),
-      ),
-      alerts,
-    );
-    return { marks: data.marks, lanes: lanes.slice(0, BANDS_DRAWN), more: lanes.length - BANDS_DRAWN };
-  }, [data, matches, alerts, clustersOf]);
-  return (
-    <section className="mt-3.5 border-t border-line-2 pt-2.5">
-      <SectionHead title={text} className="flex-wrap">
-        <span className="note wide">{t('alerts.bands-note')}</span>
-        <span className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-2">
-          <BandsLegend />
-          <EmbedButton panel="timeline" />
-        </span>
-      </SectionHead>
-      {bands === undefined ? (
-        <LoadingChart error={error} className="h-40" />
-      ) : isTooMany ? (
-        <p className="text-ink-3">{t('alerts.too-many-bands')}</p>
-      ) : (
-        <>
-          {bands.lanes.length === 0 && <p className="text-ink-3">{t('alerts.none-in-range')}</p>}
-          <BandsChart bands={bands} spanMs={spanMs} />
-          <BandsTable bands={bands} />
-          {bands.more > 0 && <p className="note">{t('alerts.more-bands', { count: bands.more })}</p>}
-        </>
-      )}
-    </section>
-  );
-};
-
 const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
   const t = useTranslations();
   const { options, setOptions } = useOptions();
@@ -237,7 +152,7 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
   return (
     <CursorProvider>
       <Summary data={data} />
-      <ReceiverNotice className="mb-3 text-suspect-ink" />
+      <ReceiverNotice className="mb-3 text-suspect-ink" movesPage />
       {data.alerts.length > 0 && (
         <div className="mb-3 flex flex-wrap items-center gap-2.5">
           <SearchBox
@@ -256,6 +171,7 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
           />
         </div>
       )}
+      <AlertTimeline alerts={alerts} matches={matches} isFolded={grouping !== 'time'} changed={changed} />
       <Failure message={page.error?.message} />
       {page.isPaged && <Names names={page.names} />}
       {alerts.length > 0 ? (
@@ -272,7 +188,6 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
       <Silences silenced={data.silenced} changed={changed} />
       <AcknowledgeDialog alerts={acknowledged} onClose={() => setAcknowledged(null)} />
       <SilenceDrawer matchers={silenced} onClose={() => setSilenced(null)} />
-      <BandsSection alerts={alerts} matches={matches} changed={changed} />
     </CursorProvider>
   );
 };

@@ -2,10 +2,7 @@ import { Marked } from '#components/marks/glyphs.tsx';
 import { Count } from '#components/marks/state.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
-
-/** The most important fact about an alert: its severity while it fires, otherwise its state. */
-const kindOf = ({ state, severity }: Pick<AlertDto, 'state' | 'severity'>) =>
-  state === 'firing' ? severity : state;
+import { alertMark } from '#lib/model/state-shapes.ts';
 
 const INKS = {
   critical: 'text-down-ink',
@@ -18,7 +15,7 @@ const INKS = {
 
 export const AlertMark = ({ alert }: { alert: Pick<AlertDto, 'state' | 'severity'> }) => {
   const t = useTranslations();
-  const word = kindOf(alert);
+  const word = alertMark(alert);
   return <Marked glyph={word === 'resolved' ? 'up' : word} ink={INKS[word]} word={t(`alerts.${word}`)} />;
 };
 

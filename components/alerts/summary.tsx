@@ -1,31 +1,19 @@
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
-import { useIncidents } from '#components/incidents/use-incidents.ts';
+import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
+import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useBetween, useTranslations } from '#components/translations.tsx';
+import { useBetween, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import { alertsHeadline } from '#lib/status/summaries/alerts.ts';
 import { address } from '#lib/view/api.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { AlertCount } from './marks.tsx';
 
 const SEVERITIES = ['critical', 'warning', 'info'] as const;
-
-const useSentence = () => {
-  const t = useTranslations();
-  return ({ counts, alerts }: AlertsDto): string => {
-    const { critical, warning, pending, suppressed } = counts;
-    const notices = alerts.filter((alert) => alert.state === 'firing' && alert.severity === 'info').length;
-    if (critical > 0)
-      return t(warning > 0 ? 'alerts.both-fire' : 'alerts.critical-fire', { critical, warning });
-    if (warning > 0) return t('alerts.warning-fire', { warning });
-    if (notices > 0) return t('alerts.info-fire', { count: notices });
-    if (suppressed > 0) return t('alerts.suppressed-only', { count: suppressed });
-    return pending > 0 ? t('alerts.pending-only', { pending }) : t('alerts.none');
-  };
-};
 
 /** When the latest of the most severe alerts started firing, and which notifications were sent. */
 const useLede = () => {
@@ -72,15 +60,14 @@ const useLede = () => {
 /** The page's summary sentence, and the counts behind it. */
 export const Summary = ({ data }: { data: AlertsDto }) => {
   const t = useTranslations();
-  const sentence = useSentence();
+  const translate = useTranslate();
   const lede = useLede();
-  const open = (useIncidents() ?? []).filter(({ state }) => state === 'open');
+  const open = useOpenIncidents();
   const { counts } = data;
-  const worst =
-    (['critical', 'warning', 'suppressed', 'pending'] as const).find((word) => counts[word] > 0) ?? 'up';
+  const { mark, title } = alertsHeadline(data);
   return (
     <div className="mb-4 flex flex-wrap items-start gap-x-10 gap-y-3">
-      <Lead glyph={worst} headline={sentence(data)} className="min-w-[min(100%,420px)] flex-1">
+      <Lead glyph={glyphOfMark(mark)} headline={translate(title)} className="min-w-[min(100%,420px)] flex-1">
         <p className="lede col-start-2 mt-1" data-testid="lede">
           {lede(data)}
         </p>

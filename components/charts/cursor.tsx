@@ -1,7 +1,7 @@
 import { createContext, use, useMemo, useState } from 'react';
 
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang } from '#components/translations.tsx';
+import { useLang, useTimeZone } from '#components/translations.tsx';
 import { clockTime } from '#lib/view/format/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -109,6 +109,7 @@ const CHIP_WIDTH = 60;
 /** The cursor's line, with its time on the axis. */
 export const CursorMark = ({ scale, top, bottom }: { scale: TimeScale; top: number; bottom: number }) => {
   const lang = useLang();
+  const timeZone = useTimeZone();
   const { clock } = useTimes();
   const { at, pinned } = useCursor();
   if (at === null || at < scale.from || at > scale.to) return null;
@@ -133,7 +134,7 @@ export const CursorMark = ({ scale, top, bottom }: { scale: TimeScale; top: numb
         fontWeight="600"
         fill="var(--on-accent)"
       >
-        {clockTime(at, lang, at)}
+        {clockTime(at, lang, at, timeZone)}
       </text>
       <title>{clock(at)}</title>
     </g>

@@ -1,9 +1,10 @@
 import { useInstant } from '#components/shell/instant.tsx';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useTimeZone, useTranslations } from '#components/translations.tsx';
 import { axisTime } from '#lib/view/format/time.ts';
 
 import { Downtimes } from './downtimes.tsx';
 import type { TimeScale } from './time-scale.ts';
+import { ticksOf } from './time-scale.ts';
 
 /** Grid lines at round times with their labels below, and a solid line at the end of the range. */
 export const TimeAxis = ({
@@ -20,17 +21,18 @@ export const TimeAxis = ({
 }) => {
   const t = useTranslations();
   const lang = useLang();
+  const timeZone = useTimeZone();
   const { isPast } = useInstant();
   const isBeside = hasRoom && !isPast; // a timestamp doesn't fit there
   return (
     <g>
       <Downtimes {...{ scale, top, bottom }} />
-      {scale.ticks.map((at) => (
+      {ticksOf(scale, timeZone).map((at) => (
         <g key={at}>
           <path d={`M${scale.x(at)} ${top}V${bottom}`} stroke="var(--grid)" />
           {scale.x(at) < scale.right - (isBeside ? 24 : 72) && scale.x(at) > scale.left + 12 && (
             <text x={scale.x(at)} y={bottom + 17} textAnchor="middle" fontSize="11" fill="var(--ink-3)">
-              {axisTime(at, scale.stepMs, lang)}
+              {axisTime(at, scale.stepMs, lang, timeZone)}
             </text>
           )}
         </g>
@@ -43,7 +45,7 @@ export const TimeAxis = ({
         fontSize="11"
         fill="var(--ink)"
       >
-        {isPast ? axisTime(scale.to, 1000, lang) : t('ui.now')}
+        {isPast ? axisTime(scale.to, 1000, lang, timeZone) : t('ui.now')}
       </text>
     </g>
   );

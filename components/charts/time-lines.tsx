@@ -1,12 +1,12 @@
 import { CartesianGrid, Line, LineChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
 
-import { useLang } from '#components/translations.tsx';
+import { useLang, useTimeZone } from '#components/translations.tsx';
 import type { Unit } from '#lib/model/series/unit.ts';
 import { tickText } from '#lib/view/format/measure.ts';
 import { axisTime } from '#lib/view/format/time.ts';
 
 import type { TimeLine } from './lines-of.ts';
-import { timeScale } from './time-scale.ts';
+import { ticksOf, timeScale } from './time-scale.ts';
 
 /** One end of an axis: a value, or a function of the smallest or largest value. */
 type AxisEnd = number | ((value: number) => number) | 'auto';
@@ -48,13 +48,14 @@ const TimeLines = ({
   label: string;
 }) => {
   const lang = useLang();
+  const timeZone = useTimeZone();
   const rows = instants.map((at, i) => ({ at, values: lines.map((line) => line.values[i] ?? null) }));
   const drawn = lines.flatMap(({ values }) => values.filter((value) => value !== null));
   // Not by arguments: a chart may have more values than a call.
   const spread =
     drawn.reduce((most, value) => Math.max(most, value), -Infinity) -
     drawn.reduce((least, value) => Math.min(least, value), Infinity);
-  const { ticks, stepMs } = timeScale(from, to, 0, TICKS_WIDTH);
+  const scale = timeScale(from, to, 0, TICKS_WIDTH);
   return (
     <div className={`${isTall ? 'h-52' : 'h-40'} min-w-0`} role="img" aria-label={label}>
       <ResponsiveContainer initialDimension={{ width: 240, height: 160 }}>
@@ -68,8 +69,8 @@ const TimeLines = ({
             dataKey="at"
             type="number"
             domain={[from, to]}
-            ticks={[...ticks]}
-            tickFormatter={(at: number) => axisTime(at, stepMs, lang)}
+            ticks={ticksOf(scale, timeZone)}
+            tickFormatter={(at: number) => axisTime(at, scale.stepMs, lang, timeZone)}
             tick={AXIS}
             stroke="var(--line-2)"
           />

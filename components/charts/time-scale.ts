@@ -1,5 +1,6 @@
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { zoneOffsetMs } from '#lib/view/format/time.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -32,8 +33,7 @@ export interface TimeScale {
   x(at: Ms): number;
   /** The time at an x position. */
   at(x: number): Ms;
-  /** Round times in the browser's time zone, and the interval between them. */
-  readonly ticks: readonly Ms[];
+  /** The interval between its ticks. */
   readonly stepMs: Ms;
 }
 
@@ -41,9 +41,6 @@ export interface TimeScale {
 export const timeScale = (from: Ms, to: Ms, left: number, right: number): TimeScale => {
   const perPixel = (to - from) / Math.max(1, right - left);
   const stepMs = STEPS.find((step) => step / perPixel >= TICK_WIDTH) ?? 1461 * DAY_MS;
-  const zone = new Date(to).getTimezoneOffset() * MINUTE;
-  const ticks: Ms[] = [];
-  for (let at = Math.ceil((from - zone) / stepMs) * stepMs + zone; at <= to; at += stepMs) ticks.push(at);
   return {
     from,
     to,
@@ -51,7 +48,14 @@ export const timeScale = (from: Ms, to: Ms, left: number, right: number): TimeSc
     right,
     x: (at) => left + (Math.min(to, Math.max(from, at)) - from) / perPixel,
     at: (x) => from + (Math.min(right, Math.max(left, x)) - left) * perPixel,
-    ticks,
     stepMs,
   };
+};
+
+/** The round times of a scale. @param timeZone absent: the browser's */
+export const ticksOf = ({ from, to, stepMs }: TimeScale, timeZone?: string): Ms[] => {
+  const offset = zoneOffsetMs(to, timeZone);
+  const ticks: Ms[] = [];
+  for (let at = Math.ceil((from + offset) / stepMs) * stepMs - offset; at <= to; at += stepMs) ticks.push(at);
+  return ticks;
 };

@@ -14,8 +14,14 @@ export const useWidth = <E extends HTMLElement>(): [React.RefCallback<E>, number
     return () => observer.disconnect();
   }, [element]);
   const hold = useCallback((made: E | null) => {
-    if (made !== null) made.style.contain = 'inline-size';
     setElement(made);
+    if (made === null) return;
+    made.style.contain = 'inline-size';
+    // The observer reports only after the first paint, which would move all that is below the chart.
+    const { paddingLeft, paddingRight } = getComputedStyle(made);
+    setWidth(
+      Math.max(0, made.clientWidth - Math.ceil(parseFloat(paddingLeft) + parseFloat(paddingRight)) || 0),
+    );
   }, []);
   return [hold, width];
 };

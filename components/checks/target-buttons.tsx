@@ -6,6 +6,7 @@ import { EditTargetButton } from '#components/settings/edit-target-button.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { checkHref } from '#components/shell/hrefs.ts';
 import { useHref } from '#components/shell/link.tsx';
+import { Pending } from '#components/shell/opening.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { TitleButton } from '#components/titles/title-button.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -21,7 +22,8 @@ export const TargetButtons = ({ id }: { id: string }) => {
   const path = usePathname();
   const isReadOnly = useIsReadOnly();
   const { data, error, refresh } = useRead(isReadOnly ? null : address('/api/targets'));
-  if (isReadOnly || (data ?? error) === undefined) return null;
+  if (isReadOnly) return null;
+  if ((data ?? error) === undefined) return <Pending />;
   const [target, second] = data?.targets.filter(({ name }) => name === id) ?? [];
   if (target === undefined || second !== undefined) return <TitleButton kind="cluster" id={id} />;
   const changed = (): void => {

@@ -6,7 +6,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { Loading, LoadingChart } from '#components/shell/failure.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
-import { StateLanes } from '#components/charts/state-lanes.tsx';
+import { StateLanes } from '#components/charts/lanes/state-lanes.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { FleetSection } from '#components/fleet/fleet-section.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
@@ -24,8 +24,8 @@ import { useRange } from '#components/shell/time-range.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { MemberTable } from '#components/topology/member-table.tsx';
 import { useText, useTranslations, WithinCluster } from '#components/translations.tsx';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { isFleet } from '#lib/view/topology/fleet.ts';
 
 import { Basis } from './basis.tsx';
 import { ConsumerGroups } from './consumer-groups.tsx';

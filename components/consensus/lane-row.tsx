@@ -3,14 +3,14 @@ import type { Agreement, MemberHistory } from '#lib/consensus/history/role-histo
 import type { Ms } from '#lib/model/time.ts';
 
 import { LaneEnd } from './lane-ends.tsx';
-import { Lane } from './lane.tsx';
-import type { LaneFrame } from './lane.tsx';
+import { MemberLane } from './member-lane.tsx';
+import type { LaneFrame } from './member-lane.tsx';
 import { useMemberNames } from './member-names.ts';
 
 export const NAME_SIZE = 13;
 
 /** A member's name, its lane, and what it reported at the cursor. On narrow screens, the name is above the lane. */
-export const LaneRow = ({
+export const MemberRow = ({
   cluster,
   member,
   agreed,
@@ -45,7 +45,7 @@ export const LaneRow = ({
         {names.get(member.node)}
         {cluster.leader?.node === member.node && <tspan dx="6">★</tspan>}
       </text>
-      <Lane
+      <MemberLane
         member={member}
         agreed={agreed}
         quorumSize={cluster.quorum?.quorumSize ?? 1}

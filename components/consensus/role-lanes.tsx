@@ -1,7 +1,8 @@
-import { useId, useMemo } from 'react';
+import { useMemo } from 'react';
 
-import { Hatch, Legend, LegendItem, LegendSwatch } from '#components/charts/legend.tsx';
+import { Legend, LegendItem } from '#components/charts/legend.tsx';
 import { CursorChart, CursorMark, useCursor } from '#components/charts/cursor.tsx';
+import { LaneSwatch } from '#components/charts/lanes/lane.tsx';
 import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
@@ -16,7 +17,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { AgreeLane } from './agree-lane.tsx';
 import { useStatementText } from './lane-ends.tsx';
-import { LaneRow, NAME_SIZE } from './lane-row.tsx';
+import { MemberRow, NAME_SIZE } from './lane-row.tsx';
 import { useMemberNames } from './member-names.ts';
 import { SuccessionNotes } from './succession-notes.tsx';
 import { TermRuler } from './term-ruler.tsx';
@@ -40,7 +41,6 @@ export const RoleLanes = ({
 }) => {
   const t = useTranslations();
   const { now: end, clock } = useTimes();
-  const id = useId();
   const [box, width] = useWidth<HTMLDivElement>();
   const cursor = useCursor();
   const { members } = history;
@@ -100,10 +100,6 @@ export const RoleLanes = ({
           said={t('consensus.at-cursor', { time: clock(at), said: statements })}
           data-testid="role-lanes"
         >
-          <defs>
-            <Hatch id={`${id}c`} colour="var(--st-suspect)" width={3.2} />
-            <Hatch id={`${id}u`} colour="var(--st-unknown)" width={1.4} />
-          </defs>
           <TimeAxis scale={scale} top={30} bottom={bottom} hasRoom={!isNarrow} />
           {!isNarrow && (
             <text x="0" y="18" fontSize="12" fill="var(--ink-2)">
@@ -125,7 +121,7 @@ export const RoleLanes = ({
           />
           <SuccessionNotes successions={history.successions} scale={scale} />
           {members.map((member, i) => (
-            <LaneRow
+            <MemberRow
               key={member.node}
               cluster={cluster}
               member={member}
@@ -136,8 +132,6 @@ export const RoleLanes = ({
               width={width}
               frame={{
                 scale,
-                candidateHatch: `${id}c`,
-                unreadHatch: `${id}u`,
                 termKind,
                 labels: !isNarrow,
               }}
@@ -167,27 +161,13 @@ export const RoleLanes = ({
 /** Explains the weights and hatches of the lanes. */
 export const LanesLegend = () => {
   const t = useTranslations();
-  const id = useId();
   return (
     <Legend>
-      <LegendSwatch word={t('ui.role.leader')}>
-        <rect width="22" height="12" fill="var(--role-leader)" />
-      </LegendSwatch>
-      <LegendSwatch word={t('ui.role.follower')}>
-        <rect y="4" width="22" height="4" fill="var(--role-follower)" />
-      </LegendSwatch>
-      <LegendSwatch word={t('ui.role.candidate')}>
-        <defs>
-          <Hatch id={id} colour="var(--st-suspect)" width={3.2} />
-        </defs>
-        <rect x=".5" y=".5" width="21" height="11" fill={`url(#${id})`} stroke="var(--st-suspect)" />
-      </LegendSwatch>
-      <LegendSwatch word={t('consensus.names-none')}>
-        <path d="M0 6h22" stroke="var(--st-unknown)" strokeWidth="1.5" strokeDasharray="2 3" />
-      </LegendSwatch>
-      <LegendSwatch word={t('consensus.claims')}>
-        <rect x=".5" y=".5" width="21" height="11" fill="none" stroke="var(--role-leader)" />
-      </LegendSwatch>
+      {(['leader', 'follower', 'candidate'] as const).map((role) => (
+        <LaneSwatch key={role} state={role} word={t(`ui.role.${role}`)} />
+      ))}
+      <LaneSwatch state="leaderless" word={t('consensus.names-none')} />
+      <LaneSwatch state="claim" word={t('consensus.claims')} />
       <LegendItem
         word={t('consensus.election')}
         mark={

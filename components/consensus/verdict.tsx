@@ -1,62 +1,19 @@
 import { ClusterActions } from '#components/maintenance/actions.tsx';
-import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { SummaryLines } from '#components/summary/summary.tsx';
-import { useBetween, useTranslations } from '#components/translations.tsx';
+import { useBetween, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
-import { effectOf, explainingMaintenance, stopsWrites } from '#lib/model/clusters/finding.ts';
+import { explainingMaintenance } from '#lib/model/clusters/finding.ts';
+import { consensusHeadline, isUrgent, leaderSentences } from '#lib/status/summaries/consensus.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { Basis } from './basis.tsx';
 import { MissingMembers } from './missing-members.tsx';
 import type { RoleHistory } from './use-role-history.ts';
-
-/** Whether the verdict matters more than who leads. */
-const isUrgent = ({ verdict, missingMembers }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
-  stopsWrites(effectOf(verdict)) || effectOf(verdict) === 'hides' || missingMembers.length > 0;
-
-/** Who leads, how many members agree and who disagrees. Empty without a leader. */
-const useSentence = () => {
-  const t = useTranslations();
-  const between = useBetween();
-  return ({ leader, members, quorum, summary, verdict, missingMembers }: ClusterDto): string => {
-    const voters = new Set(summary.voters.map((voter) => voter.node));
-    if (
-      isUrgent({ verdict, missingMembers }) ||
-      leader?.state !== 'one' ||
-      leader.node === null ||
-      voters.size === 0
-    )
-      return '';
-    // A voter that is cut off may go on naming the leader.
-    const cutOff = new Set(summary.voters.filter(({ isCutOff }) => isCutOff).map(({ node }) => node));
-    const backers = members.filter(
-      ({ node, agrees }) => agrees === true && voters.has(node) && !cutOff.has(node),
-    ).length;
-    const disagree = members.filter((member) => member.agrees === false).map((member) => member.node);
-    const term = leader.term === null ? null : `${leader.term.kind} ${leader.term.text}`;
-    const rivals = leader.claims.map((claim) => claim.node);
-    return [
-      ...(rivals.length > 1
-        ? [t('consensus.rivals', { nodes: rivals.join(', '), node: leader.node })]
-        : [
-            t('consensus.leads', {
-              rule: quorum?.rule ?? 'majority',
-              node: leader.node,
-              term,
-              backers,
-              voters: voters.size,
-            }),
-          ]),
-      ...(disagree.length > 0
-        ? [t('consensus.disagree', { nodes: disagree.join(', '), count: disagree.length })]
-        : []),
-    ].join(between);
-  };
-};
 
 /** Since when the leader has led, who led before, and whether two members ever led the same term. */
 const useLede = () => {
@@ -103,21 +60,19 @@ const useLede = () => {
 };
 
 export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: RoleHistory | undefined }) => {
-  const sentence = useSentence();
+  const translate = useTranslate();
   const lede = useLede();
-  const { level, summary, diagnosis } = cluster.verdict;
-  const said = sentence(cluster);
-  const isOfLeader = level === 'healthy' && diagnosis === null && said !== '';
+  const { mark, title, cause, isOfLeader } = consensusHeadline(cluster);
   return (
     <Lead
-      glyph={LEVEL_GLYPH[level]}
-      headline={isOfLeader ? said : <Sentences texts={[summary.title]} />}
+      glyph={glyphOfMark(mark)}
+      headline={isOfLeader ? translate(title) : <Sentences texts={[title]} />}
       className="min-w-[min(100%,640px)] flex-1"
     >
       <div className="lede col-start-2 mt-1" data-testid="lede">
-        {isOfLeader ? <Sentences texts={summary.cause} /> : <SummaryLines summary={summary} />}
+        {isOfLeader ? <Sentences texts={cause} /> : <SummaryLines summary={cluster.verdict.summary} />}
         <p>
-          {!isOfLeader && said} {lede(cluster, history)}
+          {!isOfLeader && <Sentences texts={leaderSentences(cluster)} />} {lede(cluster, history)}
         </p>
       </div>
       <Basis cluster={cluster} />

@@ -1,8 +1,7 @@
-import { ASSUMED_SCRAPE_MS } from '#lib/dashboards/questions.ts';
 import type { Scope } from '#lib/dashboards/questions.ts';
+import { scrapeIntervals } from '#lib/dashboards/questions.ts';
 import type { Labels, Source } from '#lib/dashboards/source.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
-import { parseDuration } from '#lib/model/time.ts';
 import { queryLogs } from '#lib/view/client/loki.ts';
 import { queryAt, queryRange, successOf } from '#lib/view/client/prometheus.ts';
 import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
@@ -42,11 +41,5 @@ export const readScrapeIntervals = async (): Promise<Scope['scrapeMs']> => {
     read<{ activeTargets: { labels: Labels; scrapeInterval: string }[] }>('/api/v1/targets?state=active'),
     read<string[]>('/api/v1/label/job/values?match[]=up').catch(() => []), // the panels name a store that fails
   ]);
-  const scraped = new Map<string, number>();
-  for (const {
-    labels: { job = '' },
-    scrapeInterval,
-  } of targets?.activeTargets ?? [])
-    scraped.set(job, Math.max(scraped.get(job) ?? 0, parseDuration(scrapeInterval) ?? ASSUMED_SCRAPE_MS));
-  return Object.fromEntries([...jobs.map((job) => [job, ASSUMED_SCRAPE_MS] as const), ...scraped]);
+  return scrapeIntervals(targets?.activeTargets ?? [], jobs);
 };

@@ -8,6 +8,7 @@ import { ForEditors } from '#components/accounts/rights.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
 import { useLatest } from '#components/charts/use-latest.ts';
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { EVENTS } from '#components/explore/explore.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
@@ -89,7 +90,7 @@ const Dashboard = ({ stored, refresh }: { stored: Stored; refresh: () => void })
   const [inEditor, setInEditor] = useState<Pick<Tile, 'panel' | 'choices'> | null>(null);
   const edits = useEdits(stored, refresh);
   const { name, entries } = edits;
-  const { resolved, choose } = useChoices(stored.variables, spanMs);
+  const { resolved, choose, variables } = useChoices(stored.variables, spanMs);
   // Readers who may not list the targets get the assumed interval.
   const { data: scrapeMs } = useLatest(['scrape-intervals'], null, () =>
     readScrapeIntervals().catch(() => ({})),
@@ -169,6 +170,7 @@ const Dashboard = ({ stored, refresh }: { stored: Stored; refresh: () => void })
           {t('dashboards.export')}
         </Button>
         <ForEditors>
+          <EmbedButton panel="dashboard" dashboard={stored.id} variables={variables} />
           <Button onClick={() => setInEditor({ panel: NEW_PANEL, choices: view.choices })}>
             {t('dashboards.add-panel')}
           </Button>

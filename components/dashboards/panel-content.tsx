@@ -8,6 +8,8 @@ import type { Panel } from '#lib/dashboards/dashboard.ts';
 import { show } from '#lib/dashboards/display.ts';
 import { isList } from '#lib/dashboards/panel-data.ts';
 import { fillText } from '#lib/dashboards/variables.ts';
+import type { EmbedDto } from '#lib/embeds/api/schema.ts';
+import type { Address } from '#lib/view/api.ts';
 
 import { DataTable, LogLines } from './data-table.tsx';
 import { Readings } from './readings.tsx';
@@ -59,11 +61,14 @@ export const PanelContent = ({
   view,
   loaded: { data, error },
   height,
+  address,
 }: {
   panel: Panel;
-  view: PanelView;
+  view: Omit<PanelView, 'scrapeMs'>;
   loaded: ReturnType<typeof usePanelData>;
   height: number;
+  /** Where one of Quorate's own panels has its data in an embedded dashboard. */
+  address?: Address<EmbedDto>;
 }) => {
   const t = useTranslations();
   const reader = useValueReader();
@@ -86,7 +91,7 @@ export const PanelContent = ({
     if (kind === 'unsupported' || kind === 'section') return null;
     if (kind === 'text') return <LazyText text={fill(panel.text)} />;
     if (isClusterKind(kind))
-      return <LazyCluster kind={kind} cluster={fill(panel.cluster)} spanMs={view.spanMs} />;
+      return <LazyCluster kind={kind} cluster={fill(panel.cluster)} spanMs={view.spanMs} given={address} />;
     if (gaps.some(({ hidesData }) => hidesData))
       return <p className="text-suspect-ink">{t('dashboards.hidden')}</p>;
     if (error !== undefined) return <Failure message={reason(error)} />;

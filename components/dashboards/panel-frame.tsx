@@ -1,4 +1,4 @@
-import { ChevronDown, Ellipsis, GripVertical } from 'lucide-react';
+import { Ellipsis, GripVertical } from 'lucide-react';
 import { Popover } from 'radix-ui';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
@@ -13,17 +13,15 @@ import type { Panel } from '#lib/dashboards/dashboard.ts';
 import type { Tile } from '#lib/dashboards/layout.ts';
 import type { PanelData } from '#lib/dashboards/panel-data.ts';
 import { basicUnitOf, unitIdOf } from '#lib/dashboards/units.ts';
-import { fillText } from '#lib/dashboards/variables.ts';
 import { visible } from '#lib/messages/visible.ts';
 
 import { download } from './download.ts';
 import { PanelContent } from './panel-content.tsx';
+import { FRAME_HEIGHT, TileFrame, useTileTitle } from './tile-frame.tsx';
 import { useNear } from './use-near.ts';
 import { usePanelData, useValueReader } from './use-panel-data.ts';
 import type { PanelView } from './use-panel-data.ts';
 
-/** What the title and the edges of a panel take, in pixels. */
-const FRAME_HEIGHT = 38;
 const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
@@ -138,9 +136,7 @@ export const PanelFrame = ({
   const [element, isNear] = useNear<HTMLElement>();
   const loaded = usePanelData(panel, view, isNear);
   const isSection = panel.kind === 'section';
-  const title =
-    visible(fillText(panel.title, view.choices, t('dashboards.all'))).trim() ||
-    t(`dashboards.kind.${panel.kind}`);
+  const title = useTileTitle(tile);
   const onKeyDown = (event: React.KeyboardEvent): void => {
     const by = ARROWS[event.key];
     if (by === undefined) return;
@@ -148,46 +144,31 @@ export const PanelFrame = ({
     event.stopPropagation();
     actions.step(by, event.shiftKey);
   };
-  const name = (
-    <span className="truncate" title={title}>
-      {title}
-    </span>
+  const grip = (name: React.ReactNode) => (
+    <button
+      type="button"
+      className="tile-grip"
+      aria-label={t('dashboards.move', { title })}
+      onKeyDown={onKeyDown}
+    >
+      <GripVertical size={12} aria-hidden="true" />
+      {name}
+    </button>
   );
   return (
-    <section ref={element} className="tile" data-panel={panel.kind}>
-      <h2>
-        {isEditing && (
-          <button
-            type="button"
-            className="tile-grip"
-            aria-label={t('dashboards.move', { title })}
-            onKeyDown={onKeyDown}
-          >
-            <GripVertical size={12} aria-hidden="true" />
-            {name}
-          </button>
-        )}
-        {!isEditing && isSection && (
-          <button type="button" aria-expanded={isOpen} onClick={actions.toggle}>
-            <ChevronDown size={14} className={isOpen ? '' : '-rotate-90'} aria-hidden="true" />
-            {name}
-          </button>
-        )}
-        {!isEditing && !isSection && name}
-        {!isEditing && tile.omitted > 0 && (
-          <span className="note">{t('dashboards.omitted', { count: tile.omitted })}</span>
-        )}
-      </h2>
-      {(isEditing || !isSection) && (
-        <Tools panel={panel} title={title} data={loaded.data} actions={actions} />
-      )}
-      {!isSection && (
-        <div className="tile-body" role="group" aria-label={title} tabIndex={0}>
-          {isNear && (
-            <PanelContent panel={panel} view={view} loaded={loaded} height={height - FRAME_HEIGHT} />
-          )}
-        </div>
-      )}
-    </section>
+    <TileFrame
+      ref={element}
+      tile={tile}
+      isOpen={isOpen}
+      onToggle={actions.toggle}
+      grip={isEditing ? grip : undefined}
+      tools={
+        (isEditing || !isSection) && (
+          <Tools panel={panel} title={title} data={loaded.data} actions={actions} />
+        )
+      }
+    >
+      {isNear && <PanelContent panel={panel} view={view} loaded={loaded} height={height - FRAME_HEIGHT} />}
+    </TileFrame>
   );
 };

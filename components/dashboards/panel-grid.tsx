@@ -20,18 +20,18 @@ const heightOf = ({ h }: Tile): number => h * (ROW + GAP) - GAP;
 /** Panels in their places. While they are edited, they can be dragged and resized. */
 export const PanelGrid = ({
   tiles,
-  isEditing,
+  isEditing = false,
   onChange,
   children,
 }: {
   tiles: readonly Tile[];
-  isEditing: boolean;
-  onChange: (entries: Entry[]) => void;
+  isEditing?: boolean;
+  onChange?: (entries: Entry[]) => void;
   children: (tile: Tile, height: number) => React.ReactNode;
 }) => {
   const [box, width] = useWidth<HTMLDivElement>();
   const onStop = (layout: Layout): void =>
-    onChange(entriesOf(tiles.map((tile) => ({ ...tile, ...layout.find(({ i }) => i === tile.key) }))));
+    onChange?.(entriesOf(tiles.map((tile) => ({ ...tile, ...layout.find(({ i }) => i === tile.key) }))));
   return (
     <div ref={box} className="tiles" data-testid="panels" data-editing={isEditing}>
       {width > 0 && width < NARROW && (

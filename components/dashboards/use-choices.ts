@@ -43,5 +43,6 @@ export const useChoices = (variables: readonly Variable[], spanMs: number) => {
     const query = new URLSearchParams(values.map((value) => [paramOf(name), value])).toString();
     router.replace(`${cleared}&${query}`.replace('?&', '?') as typeof cleared, { scroll: false });
   };
-  return { resolved: data, choose };
+  const chosen = variables.flatMap(({ name }) => asked(name).map((value) => [paramOf(name), value]));
+  return { resolved: data, choose, variables: new URLSearchParams(chosen).toString() };
 };

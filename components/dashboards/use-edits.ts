@@ -2,6 +2,7 @@ import { useRef, useState } from 'react';
 
 import type { DashboardDraft } from '#lib/dashboards/dashboard.ts';
 import type { Entry } from '#lib/dashboards/layout.ts';
+import { entriesIn } from '#lib/dashboards/layout.ts';
 import { request } from '#lib/view/client/http.ts';
 
 export interface Stored extends DashboardDraft {
@@ -21,7 +22,7 @@ export const useEdits = (stored: Stored, refresh: () => void) => {
   const saved = useRef<Promise<number> | null>(null);
   const current = edited ?? {
     name: stored.name,
-    entries: stored.panels.map((panel, i) => ({ key: String(i), panel })),
+    entries: entriesIn(stored.panels),
   };
   const draftOf = ({ name, entries }: Edited): DashboardDraft => ({
     name,

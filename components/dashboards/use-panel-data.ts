@@ -3,10 +3,9 @@ import { useMemo } from 'react';
 import { useLatest } from '#components/charts/use-latest.ts';
 import { useUnits } from '#components/explore/use-units.ts';
 import { useInstant } from '#components/shell/instant.tsx';
-import { useLang, useTranslations } from '#components/translations.tsx';
-import { isQueryKind } from '#lib/dashboards/dashboard.ts';
+import { useLang, useTimeZone, useTranslations } from '#components/translations.tsx';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
-import { loadPanel } from '#lib/dashboards/panel-data.ts';
+import { isQueried, loadPanel } from '#lib/dashboards/panel-data.ts';
 import type { PanelData } from '#lib/dashboards/panel-data.ts';
 import { REFRESH_MS } from '#lib/dashboards/questions.ts';
 import type { Scope } from '#lib/dashboards/questions.ts';
@@ -16,6 +15,7 @@ import type { Reader } from '#lib/messages/unit-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { UNIT_IDS } from '#lib/model/units/scales.ts';
 import { unitOf } from '#lib/model/units/unit-of.ts';
+import type { DeclaredUnits } from '#lib/model/units/unit-of.ts';
 import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
 import { localInput } from '#lib/view/format/time.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
@@ -39,7 +39,11 @@ export interface Drawn {
 
 export const useValueReader = (): Reader => {
   const lang = useLang();
-  return useMemo(() => ({ lang, time: (at) => localInput(new Date(at)).replace('T', ' ') }), [lang]);
+  const timeZone = useTimeZone();
+  return useMemo(
+    () => ({ lang, time: (at) => localInput(new Date(at), timeZone).replace('T', ' ') }),
+    [lang, timeZone],
+  );
 };
 
 /** Returns a function that says why there is no data. */
@@ -51,16 +55,18 @@ export const useReason = (): ((cause: unknown) => string) => {
       : messageOf(cause);
 };
 
+/** The unit that follows from the metrics of an expression; empty: none. */
+export const unitIdIn = (expr: string, units: DeclaredUnits): string => {
+  const unit = unitOf(expr, units);
+  return unit === null ? '' : UNIT_IDS[unit];
+};
+
 /** The data of a panel at the page's time. Never that of another choice or range, nor from before a failure. */
 export const usePanelData = (panel: Panel, { events: _events, ...scope }: PanelView, isWanted: boolean) => {
   const { at } = useInstant();
   const units = useUnits();
-  const guessUnit = (expr: string): string => {
-    const unit = unitOf(expr, units);
-    return unit === null ? '' : UNIT_IDS[unit];
-  };
-  const isAsked =
-    isWanted && isQueryKind(panel.kind) && panel.gaps?.some(({ hidesData }) => hidesData) !== true;
+  const guessUnit = (expr: string): string => unitIdIn(expr, units);
+  const isAsked = isWanted && isQueried(panel);
   const { data, error, isLoading } = useLatest(
     isAsked
       ? [

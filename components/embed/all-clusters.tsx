@@ -1,10 +1,10 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
-import { useText, useTranslations } from '#components/translations.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 
 import { overviewPage, pastOf, topologyPage } from './addresses.ts';
-import { PanelFrame } from './frame.tsx';
+import { PanelFrame, useSaid } from './frame.tsx';
 
 type Data = EmbedOf<'fleet' | 'brief-overview'>;
 
@@ -19,17 +19,16 @@ export const AllClustersFrame = ({
   children: React.ReactNode;
 }) => {
   const t = useTranslations();
-  const write = useText();
   const { headline, rows } = data;
   return (
     <PanelFrame
       title={title}
       note={t('ui.all-clusters')}
       href={overviewPage(pastOf(data))}
-      glyph={LEVEL_GLYPH[headline.level]}
-      sentence={write(headline.title)}
-      cause={headline.cause.map(write).join(' ')}
-      names={[...headline.names, ...rows.map(({ name }) => name)]}
+      {...useSaid(
+        headline,
+        rows.map(({ name }) => name),
+      )}
     >
       {children}
     </PanelFrame>

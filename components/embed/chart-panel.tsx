@@ -11,7 +11,7 @@ import { measureText } from '#lib/view/format/measure.ts';
 import { overviewPage, pastOf } from './addresses.ts';
 import { PanelFrame } from './frame.tsx';
 import { Picture } from './picture.tsx';
-import { RangeAxis } from './range-strip.tsx';
+import { RangeAxis } from './range-axis.tsx';
 import { Rows } from './rows.tsx';
 
 const TimeLines = dynamic(() => import('#components/charts/time-lines.tsx'), {

@@ -4,18 +4,16 @@ import { QuorumPips } from '#components/marks/pips.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { PhiSpark } from '#components/marks/spark.tsx';
 import { TermText } from '#components/marks/term.tsx';
-import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { isCheck } from '#components/overview/headline.ts';
 import { useLang, useText, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { isCheck } from '#lib/status/summaries/clusters.ts';
 import { phiText } from '#lib/view/format/number.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { pastOf, topologyPage } from './addresses.ts';
 import { PanelFrame, usePanelNow, Value, Values } from './frame.tsx';
-import type { Band } from './range-strip.tsx';
 
 const SUSPECT_FROM = 3;
 
@@ -33,9 +31,6 @@ const MemberName = ({ cluster, node }: { cluster: ClusterRowDto; node: string })
     </b>
   );
 };
-
-export const levelBands = (strip: ClusterRowDto['summary']['strip']): Band[] =>
-  strip.map(({ from, to, level }) => ({ from, to, ...LEVEL_SHAPES[level] }));
 
 /** How many more failures the cluster tolerates, and its voters. */
 const Margin = ({ cluster }: { cluster: ClusterRowDto }) => {

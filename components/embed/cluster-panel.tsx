@@ -1,10 +1,10 @@
-import { isCheck } from '#components/overview/headline.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { isCheck } from '#lib/status/summaries/clusters.ts';
 
-import { ClusterFrame, levelBands, MostSuspect } from './cluster-facts.tsx';
+import { ClusterFrame, MostSuspect } from './cluster-facts.tsx';
 import { Value } from './frame.tsx';
-import { RangeAxis, RangeStrip } from './range-strip.tsx';
+import { LevelStrip, RangeAxis } from './range-axis.tsx';
 
 /** One cluster: its quorum, how many failures it tolerates, its leader, its suspects and its history. */
 export const ClusterPanel = ({ data }: { data: EmbedOf<'cluster'> }) => {
@@ -20,12 +20,7 @@ export const ClusterPanel = ({ data }: { data: EmbedOf<'cluster'> }) => {
       }
     >
       <div className="panel-minor mt-3">
-        <RangeStrip
-          bands={levelBands(cluster.summary.strip)}
-          at={at}
-          rangeMs={rangeMs}
-          label={t('ui.levels')}
-        />
+        <LevelStrip strip={cluster.summary.strip} data={data} label={t('ui.levels')} />
         <RangeAxis at={at} rangeMs={rangeMs} past={past} />
       </div>
     </ClusterFrame>

@@ -1,13 +1,13 @@
 'use client';
 
+import dynamic from 'next/dynamic';
 import useSWR from 'swr';
 
 import { LangProvider, TitlesProvider, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { Address } from '#lib/view/api.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
-import { ApiError, getAgedJson } from '#lib/view/client/http.ts';
+import { ApiError } from '#lib/view/client/http.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { syncClock } from '#lib/view/client/server-clock.ts';
 
 import { AlertsPanel } from './alerts-panel.tsx';
 import { overviewPage } from './addresses.ts';
@@ -18,16 +18,22 @@ import { PanelFrame, SnapshotProvider } from './frame.tsx';
 import { IncidentsPanel } from './incidents-panel.tsx';
 import { LeaderPanel } from './leader-panel.tsx';
 import { OverviewPanel } from './overview-panel.tsx';
+import type { PanelSnapshot } from './polling.ts';
+import { pollingOf, readSnapshot } from './polling.ts';
 import { ServicesPanel } from './services-panel.tsx';
 import { SuspicionPanel } from './suspicion-panel.tsx';
 import { TimelinePanel } from './timeline-panel.tsx';
 import { TopologyPanel } from './topology-panel.tsx';
 import { UptimePanel } from './uptime-panel.tsx';
 
+const DashboardPanel = dynamic(() => import('./dashboard-panel.tsx'));
+
 const Panel = ({ data }: { data: EmbedDto }) => {
   switch (data.panel) {
     case 'overview':
-      return null; // only scripts ask for the full answer
+    case 'tile':
+    case 'dashboard':
+      return null; // only scripts ask for the full overview, and a dashboard draws its own tiles
     case 'timeline':
       return <TimelinePanel data={data} />;
     case 'fleet':
@@ -74,27 +80,10 @@ const Named = ({ data }: { data: EmbedDto }) => (
   </TitlesProvider>
 );
 
-interface PanelSnapshot {
-  readonly data: EmbedDto;
-  readonly readAt: number | null;
-}
-
-/** Longer than the server takes to say that it is busy. */
-const TIMEOUT_MS = 10_000;
-
-const readSnapshot = async (address: Address<EmbedDto>): Promise<PanelSnapshot> => {
-  // An embed has its token. The preview in the Embed dialog needs the reader's session instead.
-  const { data, ageMs } = await getAgedJson(address, {
-    signal: AbortSignal.timeout(TIMEOUT_MS),
-    credentials: address.startsWith('/embed/') ? 'omit' : 'same-origin',
-  });
-  const readAt = Date.now() - ageMs;
-  if (!data.past) syncClock(data.at, readAt);
-  return { data, readAt };
-};
-
 interface EmbedPanelProps {
   readonly lang: Lang;
+  /** Absent: the browser's. */
+  readonly timeZone?: string | undefined;
   /** The URL of the panel's data, with all options in the query. */
   readonly address: Address<EmbedDto>;
   readonly refreshMs: number;
@@ -109,15 +98,8 @@ const isRefusal = (error: unknown): boolean => error instanceof ApiError && erro
 
 const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: EmbedPanelProps) => {
   const t = useTranslations();
-  const isPast = first?.past ?? false;
   const { data, error } = useSWR<PanelSnapshot, Error>(address, readSnapshot, {
-    refreshInterval: isPast ? 0 : refreshMs,
-    refreshWhenOffline: true,
-    // By default, the pauses would grow to most of an hour.
-    onErrorRetry: (_cause, _key, _config, retry, options) =>
-      void setTimeout(() => void retry(options), refreshMs),
-    revalidateOnFocus: !isPast,
-    keepPreviousData: true,
+    ...pollingOf(refreshMs, first?.past ?? false),
     onError: (cause) => {
       // Gets a new key, but no more often than the panel refreshes.
       if (isUnsigned && isRefusal(cause) && performance.now() > refreshMs) location.reload();
@@ -150,14 +132,18 @@ const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: Embe
         failure,
       }}
     >
-      <Named data={data.data} />
+      {data.data.panel === 'dashboard' ? (
+        <DashboardPanel data={data.data} {...{ address, refreshMs }} />
+      ) : (
+        <Named data={data.data} />
+      )}
     </SnapshotProvider>
   );
 };
 
 /** A panel that refreshes by polling. It opens no stream, sends no cookies and stores nothing in the browser. */
 export const EmbedPanel = (props: EmbedPanelProps) => (
-  <LangProvider value={props.lang}>
+  <LangProvider value={props.lang} timeZone={props.timeZone}>
     <Polled {...props} />
   </LangProvider>
 );

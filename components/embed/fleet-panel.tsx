@@ -1,8 +1,10 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { nameLength, shortNames } from '#lib/model/strings/short-names.ts';
+import { withFewerColumns } from '#lib/view/topology/fewer-columns.ts';
 
 import { AllClustersFrame, ClusterLink } from './all-clusters.tsx';
 import { Rows } from './rows.tsx';
@@ -12,7 +14,16 @@ type Data = EmbedOf<'fleet'>;
 
 const CHARACTER_PX = 7;
 const MAX_MARKS = 3;
-const MARGIN = 'panel-roomy w-20 flex-none truncate text-right';
+const MARGIN = 'panel-roomy w-24 flex-none truncate text-right';
+
+/** Whether the heads of columns can be told apart in that width. */
+const areLegible = (names: readonly string[], widthPx: number): boolean => {
+  const maxChars = Math.floor(widthPx / names.length / CHARACTER_PX);
+  // One character, as in "…2", names nothing.
+  return [...shortNames(names, maxChars).values()].every(
+    (name) => nameLength(name) <= maxChars && !/^….$/u.test(name),
+  );
+};
 
 const Cell = ({
   marks,
@@ -47,8 +58,14 @@ const Cell = ({
 /** The fleet map: a row for each cluster, worst first, and a column for each zone, rack or host. */
 export const FleetPanel = ({ data }: { data: Data }) => {
   const t = useTranslations();
-  const { columns, rows, total } = data;
   const [size, measure] = useSize();
+  const nameOf = useNameOf();
+  const { columns, rows } = withFewerColumns(data, (names) =>
+    areLegible(
+      names.map((name) => nameOf('host', name)),
+      size?.width ?? Infinity,
+    ),
+  );
   const places = useShortNames(
     columns.map(({ name }) => name),
     Math.floor((size?.width ?? Infinity) / columns.length / CHARACTER_PX),
@@ -74,7 +91,7 @@ export const FleetPanel = ({ data }: { data: Data }) => {
         </span>
         <span className={MARGIN}>{t('grid.can-lose')}</span>
       </div>
-      <Rows items={rows} total={total} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
+      <Rows items={rows} total={data.total} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
         {(row, name) => (
           <li key={row.id} data-cluster={row.id}>
             <ClusterLink row={row} data={data}>

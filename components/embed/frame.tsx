@@ -3,13 +3,24 @@ import './panel.css';
 import { createContext, use } from 'react';
 
 import { textWidth } from '#components/charts/text-width.ts';
-import { Glyph } from '#components/marks/glyphs.tsx';
+import { Glyph, glyphOfMark } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useShortNames } from '#components/marks/short-name.tsx';
 import { useBrowserClock, useClock } from '#components/shell/use-now.ts';
-import { useBetween, useLang, useNameOf, useText, useTranslations } from '#components/translations.tsx';
+import {
+  useBetween,
+  useLang,
+  useNameOf,
+  useText,
+  useTextWithNames,
+  useTimeZone,
+  useTranslations,
+} from '#components/translations.tsx';
+import type { HeadlineDto } from '#lib/embeds/api/schema.ts';
 import type { TextDto } from '#lib/http/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
+import { namesWithin } from '#lib/model/clusters/member-name.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
@@ -36,6 +47,14 @@ export const usePanelNow = (): number => {
   return pastAt === null || clock === 0 ? clock : Date.parse(pastAt);
 };
 
+/** Returns a function that writes a time as the panel's time sees it; empty during server rendering. */
+export const usePanelClock = (): ((at: string | Ms) => string) => {
+  const lang = useLang();
+  const timeZone = useTimeZone();
+  const now = usePanelNow();
+  return (at) => (now === 0 ? '' : clockTime(at, lang, now, timeZone));
+};
+
 /** How many refreshes may fail before the snapshot counts as stale. */
 const MISSED = 2;
 
@@ -55,11 +74,13 @@ const SENTENCE_PX = 16;
 const Age = () => {
   const t = useTranslations();
   const lang = useLang();
+  const timeZone = useTimeZone();
   const now = useBrowserClock();
   const snapshot = use(SnapshotContext);
   if (now === 0 || snapshot === null) return null;
   const { readAt, pastAt } = snapshot;
-  if (pastAt !== null) return <span>{t('embed.at', { day: clockTime(pastAt, lang, WITH_DAY) })}</span>;
+  if (pastAt !== null)
+    return <span>{t('embed.at', { day: clockTime(pastAt, lang, WITH_DAY, timeZone) })}</span>;
   if (readAt === null) return <span>{t('ui.connecting')}</span>;
   const ageMs = Math.max(0, now - readAt);
   return isStale(snapshot, now) ? (
@@ -76,6 +97,23 @@ export const useScope = ({ scope }: { readonly scope: string | null }): string =
   const t = useTranslations();
   const nameOf = useNameOf();
   return scope === null ? t('ui.all-clusters') : nameOf('cluster', scope);
+};
+
+/** What `PanelFrame` needs of a headline. @param names more ids that its sentences may contain */
+export const useSaid = (
+  { mark, title, cause, names: own, within }: HeadlineDto,
+  names: readonly string[] = [],
+) => {
+  const withNames = useTextWithNames();
+  const nameOf = useNameOf();
+  const write = (text: TextDto): string =>
+    withNames(text, within === undefined ? nameOf : namesWithin(nameOf, within, own));
+  return {
+    glyph: glyphOfMark(mark),
+    sentence: write(title),
+    cause: cause.map(write).join(useBetween()),
+    names: [...own, ...names],
+  };
 };
 
 /** The frame of every panel, even without data: a title, the age of the snapshot and one sentence. */
@@ -104,6 +142,7 @@ export const PanelFrame = ({
   const write = useText();
   const between = useBetween();
   const t = useTranslations();
+  const timeZone = useTimeZone();
   const panel = useFit();
   const [size, measure] = useSize();
   const snapshot = use(SnapshotContext);
@@ -138,7 +177,7 @@ export const PanelFrame = ({
         aria-label={title}
         data-testid="panel"
       >
-        <div className="panel-top">
+        <div className="panel-top" data-past={snapshot?.pastAt != null}>
           <h1 title={title}>
             {href === null ? (
               title
@@ -154,6 +193,7 @@ export const PanelFrame = ({
             </span>
           )}
           <span className="panel-age" data-testid="snapshot-age">
+            {timeZone !== undefined && `${timeZone} · `}
             <Age />
           </span>
         </div>

@@ -1,10 +1,9 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
-import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { nameLength } from '#lib/model/strings/short-names.ts';
-import { clockTime } from '#lib/view/format/time.ts';
 
-import { PanelFrame, usePanelNow, useScope } from './frame.tsx';
+import { PanelFrame, usePanelClock, useScope } from './frame.tsx';
 import { Rows } from './rows.tsx';
 
 const MAX_NAMED = 2;
@@ -16,8 +15,7 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
   const t = useTranslations();
   const nameOf = useNameOf();
   const titlesOf = (ids: readonly string[]): string => ids.map((id) => nameOf('cluster', id)).join(', ');
-  const lang = useLang();
-  const now = usePanelNow();
+  const clock = usePanelClock();
   const { incidents, counts, rangeMs } = data;
   const isCritical = incidents.some(({ severity, endedAt }) => endedAt === null && severity === 'critical');
   return (
@@ -51,7 +49,7 @@ export const IncidentsPanel = ({ data }: { data: EmbedOf<'incidents' | 'status'>
               <Glyph name={endedAt === null ? severity : isUnmonitored ? 'unknown' : 'up'} />
               <b className="min-w-0 truncate">{name}</b>
               <span className="panel-roomy">{t(`embed.incidents.${severity}`)}</span>
-              <span className="panel-roomy text-ink-3">{now === 0 ? '' : clockTime(since, lang, now)}</span>
+              <span className="panel-roomy text-ink-3">{clock(since)}</span>
               <span className="ml-auto">
                 {endedAt === null
                   ? t('embed.uptime.ongoing')

@@ -6,9 +6,8 @@ import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 
 import { AllClustersFrame, ClusterLink } from './all-clusters.tsx';
-import { levelBands } from './cluster-facts.tsx';
 import { Value, Values } from './frame.tsx';
-import { RangeStrip } from './range-strip.tsx';
+import { LevelStrip } from './range-axis.tsx';
 import { Rows } from './rows.tsx';
 
 const LEADER_CHARACTERS = 14;
@@ -20,14 +19,19 @@ const LeaderName = ({ node }: { node: string }) => (
 /** All clusters in one sentence, then one row per cluster, worst first. */
 export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => {
   const t = useTranslations();
-  const { rows, counts, healthy, total, at, rangeMs } = data;
+  const { rows, counts, kinds, total, rangeMs } = data;
   return (
     <AllClustersFrame title={t('ui.overview')} data={data}>
       <Values>
-        <Value label={t('ui.clusters')}>
-          <b>{t('embed.of', { count: healthy, total })}</b>
-          <span className="text-ink-3">{t('ui.level.healthy')}</span>
-        </Value>
+        {(['clusters', 'checks'] as const).map(
+          (kind) =>
+            kinds[kind].total > 0 && (
+              <Value key={kind} label={t(`ui.${kind}`)}>
+                <b>{t('embed.of', { count: kinds[kind].healthy, total: kinds[kind].total })}</b>
+                <span className="text-ink-3">{t('ui.level.healthy')}</span>
+              </Value>
+            ),
+        )}
         <Value label={t('ui.nodes')}>
           {(['down', 'suspect', 'up'] as const).map((state) => (
             <StateCount key={state} state={state} count={counts[state]} />
@@ -61,12 +65,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
               </span>
             )}
             <span className="panel-wide w-[20%] flex-none">
-              <RangeStrip
-                bands={levelBands(row.strip)}
-                at={at}
-                rangeMs={rangeMs}
-                label={`${row.name}: ${t('ui.levels')}`}
-              />
+              <LevelStrip strip={row.strip} data={data} label={`${row.name}: ${t('ui.levels')}`} />
             </span>
           </li>
         )}

@@ -33,7 +33,7 @@ export const Rows = <Item,>({
   /** Whether a low frame does without them. */
   isMinor?: boolean;
   /** Renders the `li` of an item. */
-  children: (item: Item, name: React.ReactNode) => React.ReactNode;
+  children: (item: Item, name: React.ReactNode, widthPx: number) => React.ReactNode;
 }) => {
   const t = useTranslations();
   const [size, measure] = useSize();
@@ -51,7 +51,9 @@ export const Rows = <Item,>({
       aria-label={label}
       style={{ height: wanted * ROW_PX, minHeight: Math.min(2, wanted) * ROW_PX }}
     >
-      {shown.map((item) => children(item, <ShortName kind={kind} name={nameOf(item)} among={names} />))}
+      {shown.map((item) =>
+        children(item, <ShortName kind={kind} name={nameOf(item)} among={names} />, width),
+      )}
       {room > 0 && shown.length < total && (
         <li className="note">
           {shown.length === items.length ? (

@@ -2,13 +2,12 @@ import dynamic from 'next/dynamic';
 
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { Replicas } from '#components/services/replicas.tsx';
-import { useTroubleText } from '#components/services/service-text.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { pastOf, servicesPage } from './addresses.ts';
-import { PanelFrame } from './frame.tsx';
+import { PanelFrame, useSaid } from './frame.tsx';
 import { Picture } from './picture.tsx';
 import { Rows } from './rows.tsx';
 import { useSize } from './use-fit.ts';
@@ -23,7 +22,6 @@ const WORST_FIRST = ['lost', 'degraded', 'unknown', 'healthy'];
 export const ServicesPanel = ({ data }: { data: EmbedOf<'services'> }) => {
   const t = useTranslations();
   const { workloads, calls, counts } = data;
-  const { headline, detail } = useTroubleText()(data, 1);
   const [map, measure] = useSize();
   const sorted = workloads
     .map((workload) => ({ ...workload, level: serviceLevel(workload, calls) }))
@@ -42,20 +40,11 @@ export const ServicesPanel = ({ data }: { data: EmbedOf<'services'> }) => {
       )}
     </Rows>
   );
-  const calm =
-    workloads.length === 0
-      ? 'embed.services-none'
-      : counts.unknown > 0
-        ? 'services.none-known'
-        : 'services.well';
   return (
     <PanelFrame
       title={t('embed.panel.services')}
       href={servicesPage(pastOf(data))}
-      glyph={headline !== null ? 'degraded' : calm === 'services.well' ? 'up' : 'unknown'}
-      sentence={headline ?? t(calm)}
-      cause={detail}
-      names={workloads.map(({ name }) => name)}
+      {...useSaid(data.headline)}
     >
       {calls.length === 0 ? (
         list

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 
+import { useDashboards } from '#components/dashboards/use-dashboards.ts';
 import { Choice } from '#components/marks/choice.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -11,24 +12,18 @@ import { UNITS } from '#lib/model/series/unit.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
-import { DAY_MS } from '#lib/model/time.ts';
-import { formatRange, rangePresets } from '#lib/view/time-range.ts';
+import { formatRange } from '#lib/view/time-range.ts';
 
 import { AllowedSites, useSites } from './allowed-sites.tsx';
 import { Preview } from './snippet-preview.tsx';
 import type { EmbedSubject } from './subject.ts';
 import { SnippetHtml } from './snippet-html.tsx';
 import { SnippetList } from './snippet-list.tsx';
-import { Length, Typed } from './snippet-parts.tsx';
+import type { Change, Form } from './snippet-look.tsx';
+import { LookFields, MAX_RANGE_MS } from './snippet-look.tsx';
+import { Typed } from './snippet-parts.tsx';
 
 const MIN_RANGE_MS = 60_000;
-const MAX_RANGE_MS = 31 * DAY_MS;
-const RANGES = rangePresets(null)
-  .filter((spanMs) => spanMs <= MAX_RANGE_MS)
-  .map(formatRange);
-const REFRESHES = ['5s', '10s', '30s', '1m', '5m'] as const;
-const THEMES = ['light', 'dark', 'auto'] as const;
-const DAYS = [1, 7, 30, 90, 365] as const;
 
 /** A height that suits each panel. */
 const HEIGHT: Readonly<Record<EmbedSubject['panel'], string>> = {
@@ -45,20 +40,15 @@ const HEIGHT: Readonly<Record<EmbedSubject['panel'], string>> = {
   timeline: '330',
   fleet: '460',
   services: '460',
+  dashboard: '600',
 };
 
-/** The range of panels that don't begin with six hours. A chart begins with that of the page. */
+/** The range of panels that aren't fitted to the history at first. A chart and a dashboard begin with that of the page. */
 const RANGE: Readonly<Partial<Record<EmbedSubject['panel'], string>>> = {
-  suspicion: '1h',
   status: '30d',
   uptime: '30d',
   incidents: '30d',
 };
-
-interface Form extends EmbedChoice {
-  readonly width: string;
-  readonly height: string;
-}
 
 const needsCluster = (panel: string): boolean =>
   panel === 'cluster' || panel === 'topology' || panel === 'leader';
@@ -71,23 +61,26 @@ const choiceOf = (form: Form): EmbedChoice => {
     cluster: takesCluster(form.panel) ? form.cluster : null,
     node: form.panel === 'suspicion' ? form.node : null,
     query: form.panel === 'chart' ? form.query : null,
+    dashboard: form.panel === 'dashboard' ? form.dashboard : null,
+    variables: form.panel === 'dashboard' ? form.variables : null,
     title: form.panel === 'chart' ? (form.title ?? null) : null,
     unit: form.panel === 'chart' ? (form.unit ?? null) : null,
   };
 };
 
-type Change = (changes: Partial<Form>) => void;
-
 const What = ({ form, change }: { form: Form; change: Change }) => {
   const t = useTranslations();
   const { clusters, nodes } = useSnapshot();
   const { panel } = form;
+  const dashboards = useDashboards().data?.dashboards ?? [];
   return (
     <>
       <Choice
         label={t('embed.what')}
         value={panel}
-        options={EMBED_PANELS.map((name) => [name, t(`embed.panel.${name}`)])}
+        options={EMBED_PANELS.filter(
+          (name) => name !== 'dashboard' || (form.dashboard ?? dashboards[0]) !== undefined,
+        ).map((name) => [name, t(`embed.panel.${name}`)])}
         onChange={(name) =>
           change({
             panel: name,
@@ -96,6 +89,7 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
             // A panel that can show everything begins with that, whatever the one before was about.
             cluster: needsCluster(name) ? (form.cluster ?? clusters[0]?.id ?? null) : null,
             node: null,
+            dashboard: form.dashboard ?? dashboards[0]?.id ?? null,
           })
         }
       />
@@ -121,6 +115,14 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
               .map((node) => [node.id, node.title ?? node.name] as const),
           ]}
           onChange={(node) => change({ node: node === '' ? null : node })}
+        />
+      )}
+      {panel === 'dashboard' && (
+        <Choice
+          label={t('embed.panel.dashboard')}
+          value={form.dashboard ?? ''}
+          options={dashboards.map(({ id, name }) => [id, name])}
+          onChange={(dashboard) => change({ dashboard, variables: null })}
         />
       )}
       {panel === 'chart' && (
@@ -150,66 +152,6 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
   );
 };
 
-const How = ({ form, change }: { form: Form; change: Change }) => {
-  const t = useTranslations();
-  const same = (values: readonly string[]) => values.map((value) => [value, value] as const);
-  return (
-    <>
-      <Choice
-        label={t('embed.range-label')}
-        value={form.range}
-        options={same([...new Set([...RANGES, form.range])])}
-        onChange={(range) => change({ range })}
-      />
-      <Choice
-        label={t('embed.refresh')}
-        value={form.refresh}
-        options={same(REFRESHES)}
-        onChange={(refresh) => change({ refresh })}
-      />
-      <Choice
-        label={t('ui.theme')}
-        value={form.theme}
-        options={THEMES.map((theme) => [theme, t(`embed.theme.${theme}`)])}
-        onChange={(theme) => change({ theme })}
-      />
-      <Choice
-        label={t('ui.language')}
-        value={form.lang ?? ''}
-        options={[
-          ['', t('embed.lang.auto')],
-          ['en', 'English'],
-          ['zh', '中文'],
-        ]}
-        onChange={(next) => change({ lang: next === '' ? null : next })}
-      />
-      <Length
-        label={t('embed.width')}
-        value={form.width}
-        least={280}
-        mayFill
-        onChange={(width) => change({ width })}
-      />
-      <Length
-        key={form.panel}
-        label={t('embed.height')}
-        value={form.height}
-        least={120}
-        onChange={(height) => change({ height })}
-      />
-      <Choice
-        label={t('accounts.expires')}
-        value={String(form.days ?? '')}
-        options={[
-          ['', t('accounts.never')],
-          ...DAYS.map((count) => [String(count), t('accounts.in-days', { count })] as const),
-        ]}
-        onChange={(days) => change({ days: days === '' ? null : Number(days) })}
-      />
-    </>
-  );
-};
-
 /** The panel's options, a preview, its HTML and which sites may embed it. */
 const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () => void }) => {
   const t = useTranslations();
@@ -223,14 +165,16 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
     cluster: subject.cluster ?? null,
     node: subject.node ?? null,
     query: subject.query ?? 'quorate_node_suspicion_phi',
+    dashboard: subject.dashboard ?? null,
+    variables: subject.variables || null,
     title: subject.title || null,
     unit: subject.unit ?? null,
     theme: 'light',
     lang: null,
     range:
-      panel === 'chart'
+      panel === 'chart' || panel === 'dashboard'
         ? formatRange(Math.min(MAX_RANGE_MS, Math.max(MIN_RANGE_MS, spanMs)))
-        : (RANGE[panel] ?? '6h'),
+        : (RANGE[panel] ?? null),
     refresh: '10s',
     at,
     days: null,
@@ -248,7 +192,7 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
       <div className="grid grid-cols-1 gap-8 lg:grid-cols-[280px_minmax(0,1fr)]">
         <div className="grid grid-cols-2 content-start gap-x-3 gap-y-3">
           <What form={form} change={change} />
-          <How form={form} change={change} />
+          <LookFields form={form} change={change} />
           <AllowedSites {...sites} />
         </div>
         <div className="grid min-w-0 grid-cols-1 content-start gap-5">

@@ -35,15 +35,15 @@ export const SnippetHtml = ({
   const [created, setCreated] = useState<{ content: string; path: string } | null>(null);
   const [failure, setFailure] = useState<{ content: string; message: string } | null>(null);
   const [wanted, setFormat] = useState<SnippetFormat>('html');
-  const formats = SNIPPET_FORMATS.filter((each) => each !== 'badge' || choice.panel === 'cluster');
+  const formats = SNIPPET_FORMATS.filter(
+    (each) =>
+      (each !== 'badge' || choice.panel === 'cluster') && (each !== 'image' || choice.panel !== 'dashboard'),
+  );
   const format = formats.includes(wanted) ? wanted : 'html';
   const mayCreate = useMayEmbed()(choice);
-  const { theme, lang, refresh, title = null, unit = null, ...shown } = choice;
-  const content = JSON.stringify(shown);
-  const html =
-    created?.content === content
-      ? embedSnippet(format, base + created.path, { theme, lang, refresh, title, unit }, size)
-      : null;
+  const { panel, cluster, node, query, dashboard, variables, range, at, days } = choice;
+  const content = JSON.stringify([panel, cluster, node, query, dashboard, variables, range, at, days]);
+  const html = created?.content === content ? embedSnippet(format, base + created.path, choice, size) : null;
   const create = async (): Promise<void> => {
     if (allowSite !== null && !(await allowSite())) return;
     try {

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 
+import { useDashboards } from '#components/dashboards/use-dashboards.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
@@ -9,7 +10,6 @@ import { useClock } from '#components/shell/use-now.ts';
 import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { SnippetsDto } from '#lib/embeds/api/schema.ts';
-import type { NameOf } from '#lib/model/titles.ts';
 import { request } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
@@ -19,9 +19,16 @@ type Snippet = SnippetsDto['embeds'][number];
 
 const REFRESH_MS = 10_000;
 
-/** What a panel shows; empty if it shows everything. */
-const subjectOf = ({ node, cluster, query }: Snippet, nameOf: NameOf): string =>
-  query ?? nameOf('subject', node ?? cluster ?? '');
+/** Returns a function that says what a panel shows; empty if it shows everything. */
+const useSubjectOf = (): ((snippet: Snippet) => string) => {
+  const nameOf = useNameOf();
+  const dashboards = useDashboards().data?.dashboards ?? [];
+  return ({ node, cluster, query, dashboard }) =>
+    dashboards.find(({ id }) => id === dashboard)?.name ??
+    dashboard ??
+    query ??
+    nameOf('subject', node ?? cluster ?? '');
+};
 
 const Confirm = ({
   snippet,
@@ -33,7 +40,7 @@ const Confirm = ({
   onRevoke: () => void;
 }) => {
   const t = useTranslations();
-  const nameOf = useNameOf();
+  const subjectOf = useSubjectOf();
   return (
     <Overlay
       open
@@ -43,7 +50,7 @@ const Confirm = ({
       shape="pop"
     >
       <p className="mb-4 font-mono text-12 wrap-anywhere">
-        {snippet.id}… {subjectOf(snippet, nameOf)}
+        {snippet.id}… {subjectOf(snippet)}
       </p>
       <div className="flex justify-end gap-2">
         <Button onClick={onClose}>{t('embed.cancel')}</Button>
@@ -59,7 +66,7 @@ const Confirm = ({
 export const SnippetList = () => {
   const lang = useLang();
   const t = useTranslations();
-  const nameOf = useNameOf();
+  const subjectOf = useSubjectOf();
   const now = useClock();
   const { data, error, mutate } = useJson(address('/api/embeds'), { refreshInterval: REFRESH_MS });
   const mayEmbed = useMayEmbed();
@@ -98,7 +105,7 @@ export const SnippetList = () => {
       >
         {snippets.map((snippet) => {
           const { id, panel, query, range, at, createdAt, expiresAt, isExpired, lastUsedAt } = snippet;
-          const subject = subjectOf(snippet, nameOf);
+          const subject = subjectOf(snippet);
           return (
             <tr key={id} data-snippet={id}>
               <td className="wrap">
@@ -108,7 +115,7 @@ export const SnippetList = () => {
                 </span>
               </td>
               <td className="wide">
-                {range}
+                {range ?? t('embed.range-fitted')}
                 {at !== null && (
                   <span className="note"> {t('embed.at', { day: clockTime(at, lang, now) })}</span>
                 )}

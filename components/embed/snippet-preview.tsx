@@ -11,7 +11,7 @@ const MAX_HEIGHT = 460;
 
 /** The panel as the other page will show it, scaled down if need be. @param width in pixels, or `100%` */
 export const Preview = ({
-  choice: { days: _days, ...choice },
+  choice: { days: _days, tz, background, header, ...choice },
   width: wanted,
   height,
 }: {
@@ -35,10 +35,16 @@ export const Preview = ({
           className="mx-auto max-w-full overflow-clip"
           style={{ width: width * scale, height: height * scale }}
         >
-          <div className="panel-frame origin-top-left" style={{ width, height, scale: String(scale) }}>
+          <div
+            className="panel-frame origin-top-left"
+            data-transparent={background != null}
+            data-header={header == null}
+            style={{ width, height, scale: String(scale) }}
+          >
             <EmbedPanel
               key={choice.panel}
               lang={lang}
+              timeZone={tz ?? undefined}
               address={address('/api/embeds/preview', { ...choice, lang, brief: '1' })}
               refreshMs={parseDuration(choice.refresh) ?? 10_000}
               first={null}

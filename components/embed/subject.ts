@@ -7,6 +7,9 @@ export interface EmbedSubject {
   readonly cluster?: string | null;
   readonly node?: string | null;
   readonly query?: string | null;
+  readonly dashboard?: string;
+  /** What is chosen for the dashboard's variables, as the query of a URL. */
+  readonly variables?: string;
   readonly title?: string;
   readonly unit?: Unit | null;
 }

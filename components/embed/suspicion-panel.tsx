@@ -3,8 +3,7 @@ import dynamic from 'next/dynamic';
 import { usePhiLimits } from '#components/charts/phi-limits.ts';
 import { STATE_INK } from '#components/marks/glyphs.tsx';
 import { PhiBar } from '#components/marks/phi-bar.tsx';
-import { StateMark } from '#components/marks/state.tsx';
-import { useNodeSentence } from '#components/node/sentence.ts';
+import { StateCount, StateMark } from '#components/marks/state.tsx';
 import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
@@ -14,7 +13,7 @@ import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { nodePage, nodesPage, pastOf } from './addresses.ts';
-import { PanelFrame, Value, Values, useScope } from './frame.tsx';
+import { PanelFrame, useSaid, useScope, Value, Values } from './frame.tsx';
 import { Rows } from './rows.tsx';
 
 const TimeLines = dynamic(() => import('#components/charts/time-lines.tsx'), {
@@ -29,7 +28,6 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
   const lang = useLang();
   const t = useTranslations();
   const nameOf = useNameOf();
-  const sentence = useNodeSentence(row, node);
   const { suspicion, history } = node;
   const limits = usePhiLimits(suspicion);
   const to = Date.parse(data.at);
@@ -42,9 +40,7 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
         .filter((name) => name !== row.title)
         .join(', ')}
       href={nodePage(row.id, pastOf(data))}
-      glyph={shownState(row)}
-      sentence={sentence}
-      names={[row.name]}
+      {...useSaid(data.headline)}
     >
       <Values>
         <Value label={t('ui.suspicion')}>
@@ -84,26 +80,20 @@ const MostSuspect = ({ data }: { data: Data }) => {
   const t = useTranslations();
   const { nodes, counts } = data;
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-  const bad = counts.suspect + counts.down;
-  const [first] = nodes;
-  const isBad = counts.down > 0 ? 'down' : bad > 0 ? 'suspect' : 'up';
   return (
     <PanelFrame
       title={t('embed.suspicion')}
       note={useScope(data)}
       href={nodesPage(pastOf(data))}
-      glyph={isBad}
-      sentence={bad === 0 ? t('embed.suspicion-none') : t('embed.suspicion-some', { count: bad, total })}
+      {...useSaid(data.headline)}
     >
-      {first !== undefined && (
-        <Values>
-          <Value label={t('ui.most-suspect')}>
-            <b>{first.title ?? first.name}</b>
-            <b>{phiText(first.phi)}</b>
-            <span className="text-ink-3">/ {phiText(first.downLimit)}</span>
+      <Values>
+        {(['down', 'suspect'] as const).map((state) => (
+          <Value key={state} label={t(`ui.state.${state}`)}>
+            <StateCount state={state} count={counts[state]} />
           </Value>
-        </Values>
-      )}
+        ))}
+      </Values>
       <Rows items={nodes} total={total} nameOf={({ name }) => name} kind="node" nameShare={0.38}>
         {(row, name) => (
           <li key={row.id} data-node={row.id}>

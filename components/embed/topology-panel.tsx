@@ -7,8 +7,8 @@ import { TopologyMap } from '#components/topology/topology-map.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { isFleet } from '#lib/view/topology/fleet.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 import { ClusterFrame } from './cluster-facts.tsx';

@@ -1,13 +1,10 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
-import type { GlyphName } from '#components/marks/glyphs.tsx';
-import { LEVEL_SHAPES } from '#components/marks/strip.tsx';
-import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
-import { clockTime } from '#lib/view/format/time.ts';
+import { withOutages } from '#lib/model/clusters/availability.ts';
 
-import { PanelFrame, usePanelNow, useScope } from './frame.tsx';
-import { RangeAxis, RangeStrip } from './range-strip.tsx';
+import { PanelFrame, usePanelClock, usePanelNow, useSaid, useScope } from './frame.tsx';
+import { LevelStrip, RangeAxis } from './range-axis.tsx';
 import { Rows } from './rows.tsx';
 
 type Row = EmbedOf<'uptime'>['clusters'][number];
@@ -15,26 +12,14 @@ type Row = EmbedOf<'uptime'>['clusters'][number];
 /** Rounded down, so that 100 % means that there was no outage. */
 const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
 
-const MAX_NAMED = 2;
-
 const wordOf = (level: Row['level'], isPartlyLost: Row['isPartlyLost'], maintenance: Row['maintenance']) => {
   if (isPartlyLost) return 'incidents.partly-lost';
   return maintenance === undefined ? (`ui.level.${level}` as const) : 'ui.state.maintenance';
 };
 
-const useSentence = (clusters: readonly Row[]): { glyph: GlyphName; sentence: string } => {
-  const t = useTranslations();
-  if (clusters.length === 0) return { glyph: 'unknown', sentence: t('ui.no-data') };
-  const news = availabilityNews(clusters);
-  if (news === null) return { glyph: 'up', sentence: t('embed.uptime.all', { count: clusters.length }) };
-  const count = news.names.length;
-  const names = count > MAX_NAMED ? t('embed.uptime.many', { count }) : news.names.join(', ');
-  return { glyph: news.mark, sentence: t(`embed.uptime.${news.kind}`, { names, count }) };
-};
-
 const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'> }) => {
   const t = useTranslations();
-  const lang = useLang();
+  const clock = usePanelClock();
   const now = usePanelNow();
   const outages = clusters
     .flatMap(({ name, outages: each }) => each.map((outage) => ({ ...outage, name })))
@@ -53,7 +38,7 @@ const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'
         <li key={`${name} ${from}`}>
           <Glyph name="down" />
           <b className="truncate">{short}</b>
-          <span className="panel-roomy text-ink-3">{clockTime(from, lang, now)}</span>
+          <span className="panel-roomy text-ink-3">{clock(from)}</span>
           <span className="ml-auto">
             {to === at
               ? t('embed.uptime.ongoing')
@@ -72,21 +57,13 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
   const t = useTranslations();
   const { clusters, at, rangeMs, past } = data;
   const nameOf = useNameOf();
-  const { glyph, sentence } = useSentence(clusters);
   return (
-    <PanelFrame
-      title={t('embed.panel.uptime')}
-      note={useScope(data)}
-      href={null}
-      glyph={glyph}
-      sentence={sentence}
-      names={clusters.map(({ name }) => name)}
-    >
+    <PanelFrame title={t('embed.panel.uptime')} note={useScope(data)} href={null} {...useSaid(data.headline)}>
       <Rows items={clusters} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
         {({ id, name, level, isPartlyLost, maintenance, strip, outages, uptime, observedMs }, short) => (
           <li key={id} data-cluster={id}>
             <span
-              className="flex w-[38%] flex-none items-center gap-2"
+              className="flex w-[48%] @xl:w-[38%] flex-none items-center gap-2"
               title={t(wordOf(level, isPartlyLost, maintenance))}
             >
               <Glyph
@@ -96,14 +73,9 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
               <span className="sr-only">{t(wordOf(level, isPartlyLost, maintenance))}</span>
             </span>
             <span className="min-w-0 flex-1">
-              <RangeStrip
-                bands={withOutages(strip, outages).map(({ from, to, level: each }) => ({
-                  from,
-                  to,
-                  ...LEVEL_SHAPES[each],
-                }))}
-                at={at}
-                rangeMs={rangeMs}
+              <LevelStrip
+                strip={withOutages(strip, outages)}
+                data={data}
                 label={`${nameOf('cluster', name)}: ${t('ui.levels')}`}
               />
             </span>

@@ -7,11 +7,10 @@ import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
-import { hasNews, worstFirst } from '#components/overview/headline.ts';
 import { hostHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
-import { useSnapshot } from '#components/shell/live.ts';
+import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
@@ -19,6 +18,7 @@ import { NO_SELECTION } from '#lib/view/selection.ts';
 import { columnKinds, columnsOf, tellingKind, withDependents } from '#lib/model/clusters/fleet-grid.ts';
 import type { Column, ColumnKind } from '#lib/model/clusters/fleet-grid.ts';
 import { nameLength } from '#lib/model/strings/short-names.ts';
+import { hasNews, worstFirst } from '#lib/status/summaries/clusters.ts';
 
 import { DOWN, GridRow } from './grid-row.tsx';
 
@@ -77,7 +77,8 @@ export const FleetGrid = ({
   const [more, setMore] = useState(0);
   const [chosenKind, setKind] = useState<ColumnKind | null>(null);
   const [chosen, setChosen] = useState<{ kind: ColumnKind; name: string } | null>(null);
-  const all = [...useSnapshot().nodes.values()];
+  const snapshot = useSnapshot();
+  const all = [...snapshot.nodes.values()];
   const sorted = worstFirst(clusters);
   const shown = withDependents(sorted.slice(0, rows + more));
   const hidden = sorted.slice(rows + more);
@@ -117,7 +118,11 @@ export const FleetGrid = ({
     isDown ? DOWN : name === selected ? 'bg-(--st-ok)/10' : '';
   const hasWrites = width > 2 * FIXED_WIDTH && shown.some(({ cluster }) => cluster.writeMs !== undefined);
   return (
-    <div className="@container mb-5" data-testid="fleet-grid">
+    <div
+      className="@container mb-5"
+      data-testid="fleet-grid"
+      data-pending={hasNodes(snapshot) ? undefined : ''}
+    >
       <div className="mb-1 flex flex-wrap items-center justify-end gap-3">
         {children}
         {kinds.length > 1 && (

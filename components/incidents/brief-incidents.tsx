@@ -4,9 +4,10 @@ import { Sentences } from '#components/summary/sentences.tsx';
 import { SummaryLines } from '#components/summary/summary.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
+import { byUrgency } from '#lib/status/summaries/incidents.ts';
 
 import { IncidentLink, News } from './news.tsx';
-import { byUrgency, useHasUnlisted } from './use-incidents.ts';
+import { useHasUnlisted } from './use-incidents.ts';
 
 const SHOWN = 2;
 

@@ -1,11 +1,12 @@
 import { Elapsed } from '#components/alerts/alert-cells.tsx';
-import { folded, useWhereOfAll } from '#components/alerts/fold.ts';
 import { AlertMark } from '#components/alerts/marks.tsx';
 import { RuleLink } from '#components/alerts/rule-link.tsx';
+import { useWhereOfAll } from '#components/alerts/use-where.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
+import { folded } from '#lib/status/summaries/alert-rows.ts';
 
 /** The alerts of an incident, with equal ones folded. Links to the alerts page until the incident is closed. */
 export const IncidentAlerts = ({ incident: { id, state, alerts } }: { incident: IncidentPageDto }) => {

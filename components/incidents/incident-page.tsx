@@ -18,7 +18,7 @@ import { PublicUpdate } from '#components/status-pages/public-update.tsx';
 import { SummaryLead } from '#components/summary/summary.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
-import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
+import type { IncidentDto, IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
@@ -48,7 +48,7 @@ const MAX_NODES = 3;
 const Status = ({
   incident: { id, state, since, endedAt, isUnmonitored, partOf },
 }: {
-  incident: IncidentPageDto;
+  incident: IncidentDto;
 }) => {
   const t = useTranslations();
   const now = useNow();
@@ -59,14 +59,17 @@ const Status = ({
       {t('incidents.number', { id })} ·{' '}
       {partOf === null ? (
         <span data-testid="lasting">
-          {t(state === 'open' ? 'incidents.open-for' : 'incidents.lasted-for', { spanMs })}
+          {(now !== 0 || endedAt !== null) &&
+            t(state === 'open' ? 'incidents.open-for' : 'incidents.lasted-for', { spanMs })}
         </span>
       ) : (
         <>
           {t('incidents.part-of', { id: partOf })} <IncidentLink id={partOf} />
         </>
       )}
-      {endedAt !== null && ` · ${t(isUnmonitored ? 'incidents.unmonitored-since' : end, { endedAt })}`}
+      {endedAt !== null &&
+        now !== 0 &&
+        ` · ${t(isUnmonitored ? 'incidents.unmonitored-since' : end, { endedAt })}`}
     </p>
   );
 };
@@ -122,33 +125,11 @@ const Signals = ({ incident: { nodes, since, endedAt } }: { incident: IncidentPa
   </div>
 );
 
-/** One incident: what broke and why, its impact and its history. */
-export const IncidentPage = ({ id }: { id: string }) => {
+const Details = ({ incident, refresh }: { incident: IncidentPageDto; refresh: () => void }) => {
   const t = useTranslations();
-  const news = useIncidentNews();
-  const read = useRead(address('/api/incidents/{incident}', { incident: id }), REFRESH_MS, news);
-  const { data: incident, error, refresh } = read;
-  // The page's time may have moved to before the start of the incident.
-  if (error instanceof ApiError && error.status === 404) return <UnknownIncident />;
-  if (incident === undefined)
-    return (
-      <Loading error={error}>
-        <div className="skeleton h-14 max-w-3xl" />
-        <div className="grid gap-10 xl:grid-cols-[minmax(0,1.75fr)_minmax(0,1fr)]">
-          <div className="skeleton h-96" />
-          <div className="skeleton h-96" />
-        </div>
-      </Loading>
-    );
-  const { explanation, severity, state, summary, history, clusters, impacts } = incident;
+  const { id, explanation, state, summary, history, clusters, impacts } = incident;
   return (
     <>
-      <SummaryLead
-        glyph={state === 'open' ? severity : incident.isUnmonitored ? 'unknown' : 'up'}
-        summary={summary}
-      >
-        <Status incident={incident} />
-      </SummaryLead>
       <Actions incident={incident} refresh={refresh} />
       {incident.service !== undefined && state !== 'closed' && (
         <ServiceIncidentSection id={incident.service} summary={summary} />
@@ -175,6 +156,43 @@ export const IncidentPage = ({ id }: { id: string }) => {
       )}
       <Links incident={incident} />
       <Signals incident={incident} />
+    </>
+  );
+};
+
+/** One incident: what broke and why, its impact and its history. Its summary comes with the page, the rest later. */
+export const IncidentPage = ({
+  id,
+  first,
+}: {
+  id: string;
+  /** What the server has read, and for which time; null: now. */
+  first: { readonly at: string | null; readonly read: IncidentDto | null };
+}) => {
+  const { text: at } = useInstant();
+  const asked = address('/api/incidents/{incident}', { incident: id, brief: '1' });
+  const { data: incident, error, refresh } = useRead(asked, REFRESH_MS, useIncidentNews());
+  // The page's time may have moved to before the start of the incident.
+  if (error instanceof ApiError && error.status === 404) return <UnknownIncident />;
+  const head = incident ?? (first.at === at && error === undefined ? first.read : null);
+  return (
+    <>
+      {head !== null && (
+        <SummaryLead
+          glyph={head.state === 'open' ? head.severity : head.isUnmonitored ? 'unknown' : 'up'}
+          summary={head.summary}
+        >
+          <Status incident={head} />
+        </SummaryLead>
+      )}
+      {incident === undefined ? (
+        <Loading error={error}>
+          <div className="skeleton mt-3 h-8 max-w-3xl" />
+          <div className="skeleton h-96" />
+        </Loading>
+      ) : (
+        <Details incident={incident} refresh={refresh} />
+      )}
     </>
   );
 };

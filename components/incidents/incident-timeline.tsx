@@ -1,10 +1,7 @@
-import { labelColumn } from '#components/charts/label-column.ts';
-import { LaneBar } from '#components/charts/lane-bar.tsx';
-import { LegendItem } from '#components/charts/legend.tsx';
-import { TimeAxis } from '#components/charts/time-axis.tsx';
-import { timeScale } from '#components/charts/time-scale.ts';
+import { LaneSwatch } from '#components/charts/lanes/lane.tsx';
+import type { LaneRow } from '#components/charts/lanes/lanes-chart.tsx';
+import { LanesChart } from '#components/charts/lanes/lanes-chart.tsx';
 import { useLatest } from '#components/charts/use-latest.ts';
-import { useWidth } from '#components/charts/use-width.ts';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { MomentProvider } from '#components/shell/instant.tsx';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
@@ -12,15 +9,13 @@ import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';
 import { memberName } from '#lib/model/clusters/member-name.ts';
 import { effectDuring } from '#lib/model/clusters/uptime.ts';
+import { bandOf } from '#lib/model/state-shapes.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
-import { shortNames } from '#lib/model/strings/short-names.ts';
 import type { NameOf } from '#lib/model/titles.ts';
 
-const LEAST_LEFT = 140;
-const ROW = 20;
 const MAX_LANES = 5;
 /** The lane of writes shows only whether they work, not how close the cluster is to failing. */
 const MARK_OF_EFFECT: Readonly<Partial<Record<Effect, string>>> = {
@@ -35,12 +30,6 @@ const LEGEND = [
   ['suspect', 'incidents.some-writes-fail'],
   ['down', 'incidents.writes-fail'],
 ] as const;
-
-interface Row {
-  readonly name: string;
-  /** Absent for a heading. Later ones are drawn over earlier ones. */
-  readonly segments?: TimelineDto['lanes'][number]['segments'];
-}
 
 export interface Period {
   readonly from: Ms;
@@ -80,11 +69,7 @@ const sectionsOf = (
     const isNews = nodes.includes(name) || segments.some(({ value }) => value === 'leader');
     return kind === 'role'
       ? {
-          // Among several clusters, only its whole name says whose member it is.
-          name:
-            ids.size > 1
-              ? nameOf('node', name)
-              : memberName(subject.slice(0, subject.indexOf('/')), nameOf('node', name), ofMembers),
+          name: memberName(subject.slice(0, subject.indexOf('/')), nameOf('node', name), ofMembers),
           isNews,
           segments: [...segments, ...of('state', name).filter(({ value }) => value === 'down')],
         }
@@ -121,92 +106,45 @@ export const IncidentTimeline = ({
   onSelect: (at: Ms) => void;
 }) => {
   const t = useTranslations();
-  const [box, width] = useWidth<HTMLDivElement>();
   const cluster = incident.impacts.toSorted((a, b) => b.lostMs - a.lostMs || b.elections - a.elections)[0]
     ?.cluster;
   const { data, error } = useLatest(['incident lanes', incident.id, cluster], period.to, async () => ({
     ...period,
     lanes: await readLanes(period, cluster),
   }));
-  const sections = sectionsOf(data?.lanes ?? [], incident, useNameOf());
-  const rows = (['incidents.writes', 'incidents.roles', 'alerts.title'] as const).flatMap((code): Row[] => {
-    const { length: count } = sections[code];
-    const name =
-      count > MAX_LANES ? `${t(code)} (${t('ui.of-count', { shown: MAX_LANES, count })})` : t(code);
-    return count === 0 ? [] : [{ name }, ...sections[code].slice(0, MAX_LANES)];
-  });
-  const { widthPx: left, maxChars } = labelColumn(
-    rows.map(({ name }) => name),
-    width,
-    LEAST_LEFT,
-  );
-  const names = new Map(
-    Object.values(sections).flatMap((section) => [
-      ...shortNames(
-        section.slice(0, MAX_LANES).map(({ name }) => name),
-        maxChars,
-      ),
-    ]),
-  );
+  const nameOf = useNameOf();
+  const sections = sectionsOf(data?.lanes ?? [], incident, nameOf);
   if (data === undefined) return <LoadingChart error={error} className="h-64" />;
-  const scale = timeScale(data.from, data.to, left, Math.max(left + 1, width - 1));
-  const bottom = rows.length * ROW + 4;
+  const rows = (['incidents.writes', 'incidents.roles', 'alerts.title'] as const).flatMap(
+    (code): LaneRow[] => {
+      const { length: count } = sections[code];
+      const heading =
+        count > MAX_LANES ? `${t(code)} (${t('ui.of-count', { shown: MAX_LANES, count })})` : t(code);
+      const lanes = sections[code].slice(0, MAX_LANES).map(({ name, segments }, i) => ({
+        id: `${code} ${i}`,
+        name,
+        bands: segments.map((segment) => ({ ...bandOf(segment, segment.value), title: name })),
+      }));
+      const isOfOne = code === 'incidents.roles' && incident.clusters.length > 1;
+      const text = isOfOne ? nameOf('cluster', cluster ?? '') : undefined;
+      return count === 0 ? [] : [{ id: code, name: heading, look: 'heading', text }, ...lanes];
+    },
+  );
   return (
-    <div ref={box} className="min-w-0">
-      <svg
-        width={width}
-        height={bottom + 22}
-        role="img"
-        aria-label={t('incidents.timeline')}
+    <MomentProvider value={incident.state === 'open' ? null : iso(data.to)}>
+      <LanesChart
+        rows={rows}
+        from={data.from}
+        to={data.to}
+        label={t('incidents.timeline')}
+        pick={{ at: moment, choose: onSelect }}
         data-testid="incident-timeline"
-        className="block cursor-crosshair"
-        onPointerUp={({ clientX, currentTarget }) =>
-          onSelect(scale.at(clientX - currentTarget.getBoundingClientRect().left))
-        }
-      >
-        <MomentProvider value={incident.state === 'open' ? null : iso(data.to)}>
-          <TimeAxis scale={scale} top={0} bottom={bottom} />
-        </MomentProvider>
-        {rows.map(({ name, segments }, row) => (
-          <g key={row}>
-            <text
-              y={row * ROW + 17}
-              fontSize="12"
-              data-name={name}
-              fill={segments === undefined ? 'var(--ink)' : 'var(--ink-2)'}
-              fontWeight={segments === undefined ? 600 : 400}
-            >
-              {names.get(name) ?? name}
-            </text>
-            {segments?.map(({ from, to, value }, i) => (
-              <LaneBar
-                key={i}
-                word={value}
-                from={scale.x(Date.parse(from))}
-                to={scale.x(Date.parse(to))}
-                base={row * ROW + 19}
-                title={name}
-              />
-            ))}
-          </g>
-        ))}
-        {moment !== null && (
-          <path d={`M${scale.x(moment)} 0V${bottom}`} stroke="var(--ink)" strokeDasharray="3 2" />
-        )}
-      </svg>
+      />
       <div className="flex flex-wrap gap-x-4 text-12 text-ink-2">
-        {LEGEND.map(([word, code]) => (
-          <LegendItem
-            key={word}
-            word={t(code)}
-            mark={
-              <svg width="14" height="16" aria-hidden="true">
-                <LaneBar word={word} from={0} to={14} base={14} />
-              </svg>
-            }
-          />
+        {LEGEND.map(([state, code]) => (
+          <LaneSwatch key={state} state={state} word={t(code)} />
         ))}
       </div>
-    </div>
+    </MomentProvider>
   );
 };

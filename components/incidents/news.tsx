@@ -3,11 +3,13 @@ import { Link } from '#components/shell/link.tsx';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
+import { causeAfterTitle } from '#lib/status/summaries/headline.ts';
 
 /** An incident in a list: its title, then its first cause in plain weight. */
 export const News = ({ incident: { summary, isUnmonitored } }: { incident: IncidentDto }) => {
   const t = useTranslations();
-  const { title, cause, subjects } = summary;
+  const { title, subjects } = summary;
+  const cause = causeAfterTitle(summary);
   return (
     <>
       <Sentences texts={[title]} subjects={subjects} />{' '}

@@ -2,7 +2,6 @@ import { useState } from 'react';
 
 import { FleetGrid } from '#components/fleet-grid/fleet-grid.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { sizeOf } from '#components/overview/headline.ts';
 import { MomentProvider } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useDebounced } from '#components/shell/use-debounced.ts';
@@ -10,8 +9,9 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { ClusterPicture } from '#components/topology/cluster-picture.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { isFleet } from '#lib/view/topology/fleet.ts';
+import { sizeOf } from '#lib/status/summaries/clusters.ts';
 
 import { IncidentTimeline } from './incident-timeline.tsx';
 import type { Period } from './incident-timeline.tsx';

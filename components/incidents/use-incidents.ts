@@ -1,5 +1,6 @@
-import { useCallback, useMemo } from 'react';
+import { createContext, use, useCallback, useMemo } from 'react';
 
+import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useEventRefresh } from '#components/shell/use-event-refresh.ts';
@@ -33,18 +34,19 @@ export const useIncidents = (): readonly IncidentDto[] | undefined => {
   return useMemo(() => data?.incidents ?? (error === undefined ? undefined : []), [data, error]);
 };
 
-/** Critical incidents first, then the larger ones. */
-export const byUrgency = (a: IncidentDto, b: IncidentDto): number =>
-  a.severity.localeCompare(b.severity) || b.nodes.length - a.nodes.length;
+const FirstContext = createContext<{
+  readonly at: string | null;
+  readonly read: readonly IncidentDto[];
+} | null>(null);
+/** The open incidents that the server has read for a page, and for which time; null: now. */
+export const FirstIncidentsProvider = FirstContext.Provider;
 
-/** The open incident of a cluster; the most severe one if there are several. */
-export const openIncidentOf = (
-  incidents: readonly IncidentDto[] | undefined,
-  cluster: string | undefined,
-): IncidentDto | undefined =>
-  incidents
-    ?.filter(({ state, clusters }) => state === 'open' && clusters.some(({ id }) => id === cluster))
-    .toSorted(byUrgency)[0];
+/** The open incidents at the page's time. Until they are loaded, those that came with the page. */
+export const useOpenIncidents = (): readonly IncidentDto[] => {
+  const first = use(FirstContext);
+  const { text: at } = useInstant();
+  return (useIncidents() ?? (first?.at === at ? first.read : [])).filter(({ state }) => state === 'open');
+};
 
 /** Finds the incident that an event belongs to. */
 export const useIncidentOf = (

@@ -188,6 +188,10 @@ export const LEVEL_GLYPH: Readonly<Record<Level, GlyphName>> = {
   lost: 'down',
   unknown: 'unknown',
 };
+
+const isLevel = (mark: string): mark is Level => Object.hasOwn(LEVEL_GLYPH, mark);
+export const glyphOfMark = (mark: Level | GlyphName): GlyphName => (isLevel(mark) ? LEVEL_GLYPH[mark] : mark);
+
 export const LEVEL_INK: Readonly<Record<Level, string>> = {
   healthy: 'text-ok-ink',
   degraded: 'text-suspect-ink',

@@ -7,7 +7,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations, WithinCluster } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -111,7 +111,9 @@ const Evidence = ({ node }: { node: NodeDto }) => {
               >
                 <Glyph name={peer.up === true ? 'up' : peer.up === false ? 'down' : 'unknown'} />
                 <span className="min-w-0 [overflow-wrap:anywhere]">
-                  <Name kind="node" id={peer.node} />
+                  <WithinCluster id={peer.cluster} members={node.heardBy.map((each) => each.node)}>
+                    <Name kind="node" id={peer.node} />
+                  </WithinCluster>
                 </span>
                 <span className="ml-auto whitespace-nowrap text-ink-2">
                   {t(peer.up === true ? 'ui.heard' : peer.up === false ? 'ui.not-heard' : 'ui.not-asked')}

@@ -14,11 +14,12 @@ import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
+import { nodesTitle } from '#lib/status/summaries/node.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 const PAGE = 50;
@@ -26,6 +27,7 @@ const PAGE = 50;
 /** Every node, worst first. */
 export const NodeList = () => {
   const t = useTranslations();
+  const translate = useTranslate();
   const nameOf = useNameOf();
   const checks = useChecksByNode();
   const { since } = useTimes();
@@ -58,12 +60,7 @@ export const NodeList = () => {
   return (
     <>
       <Headline>
-        {all.length === 0
-          ? t('ui.heading.no-nodes')
-          : t('ui.nodes-verdict', {
-              up: all.filter((node) => node.state === 'up').length,
-              count: all.length,
-            })}
+        {translate(nodesTitle(all.filter((node) => node.state === 'up').length, all.length))}
       </Headline>
       <div className="my-4 flex items-center gap-3">
         <input

@@ -1,13 +1,14 @@
 'use client';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
+import { StateLanes } from '#components/charts/lanes/state-lanes.tsx';
 import { NodeActions } from '#components/maintenance/actions.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { StateLanes } from '#components/charts/state-lanes.tsx';
 import { CheckFacts } from '#components/checks/check-facts.tsx';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { NodeSignals } from '#components/logs/node-signals.tsx';
 import { Fact } from '#components/marks/fact.tsx';
+import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
@@ -21,12 +22,13 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
+import { nodeHeadline } from '#lib/status/summaries/node.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { Availability } from './availability.tsx';
@@ -34,7 +36,6 @@ import { Conditions } from './conditions.tsx';
 import { Detection } from './detection.tsx';
 import { KeyCharts } from './key-charts.tsx';
 import { OwnAlerts } from './own-alerts.tsx';
-import { useNodeSentence } from './sentence.ts';
 
 /** An inferred verdict never shows 100% confidence. */
 const MAX_CONFIDENCE = 0.99;
@@ -128,11 +129,8 @@ const Facts = ({ node, check }: { node: NodeDto; check: string | undefined }) =>
 const Page = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
   const check = useChecksByNode().get(node.id)?.id;
-  const sentence = useNodeSentence(node, node);
-  const cutOffFrom = useSnapshot().clusters.find(({ summary }) =>
-    summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
-  );
-  const isCutOff = cutOffFrom !== undefined && shownState(node) === 'up';
+  const { mark, title } = nodeHeadline(node, useSnapshot().clusters);
+  const sentence = useTranslate()(title);
   const range = useRange();
   const of = { node: node.id };
   // The history of a check outlasts a change of its address.
@@ -149,13 +147,11 @@ const Page = ({ node }: { node: NodeDto }) => {
     <CursorProvider>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
         <Lead
-          glyph={isCutOff ? 'cut-off' : shownState(node)}
+          glyph={glyphOfMark(mark)}
           headline={
-            isCutOff
-              ? t('ui.node.cut-off', { node: node.name, cluster: cutOffFrom.name })
-              : isLong
-                ? t('headline.failing', { name: check ?? node.title ?? node.name, state: node.state })
-                : sentence
+            isLong && mark !== 'cut-off'
+              ? t('headline.failing', { name: check ?? node.title ?? node.name, state: node.state })
+              : sentence
           }
           className="flex-1 basis-72"
         >

@@ -4,6 +4,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
+import { Pending } from '#components/shell/opening.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
@@ -21,7 +22,8 @@ export const OwnAlerts = ({ of }: { of: Subject }) => {
   const lang = useLang();
   const { since } = useTimes();
   const { text: at } = useInstant();
-  const filters = useProfile(of).data?.alertFilters ?? [];
+  const profile = useProfile(of);
+  const filters = profile.data?.alertFilters ?? [];
   const {
     data = [],
     error,
@@ -34,7 +36,8 @@ export const OwnAlerts = ({ of }: { of: Subject }) => {
   );
   const alerts = new Map(data.flatMap((each) => each.alerts).map((alert) => [alert.id, alert]));
   const more = filters.find((_, i) => (data[i]?.total ?? 0) > LISTED);
-  if (error === undefined && (isLoading || alerts.size === 0)) return null;
+  if (isLoading || (profile.data ?? profile.error) === undefined) return <Pending />;
+  if (error === undefined && alerts.size === 0) return null;
   return (
     <section className="border-t border-line-2 py-2.5" data-testid="own-alerts">
       <SectionHead title={t('profile.alerts')}>

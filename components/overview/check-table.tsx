@@ -19,9 +19,9 @@ import { shownState } from '#lib/model/clusters/shown.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+import { hasNews, worstFirst } from '#lib/status/summaries/clusters.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
-import { hasNews, worstFirst } from './headline.ts';
 import { LevelHistory, useLevelLog } from './level-history.tsx';
 
 const SHOWN = 8;

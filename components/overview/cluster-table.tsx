@@ -7,7 +7,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Name, ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { AlertCount } from '#components/alerts/marks.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
-import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
+import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { NoLeader } from '#components/marks/no-leader.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
@@ -21,10 +21,11 @@ import { Link } from '#components/shell/link.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { hasNews } from '#lib/status/summaries/clusters.ts';
+import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
 import { SHOWN_STATES } from './counts.tsx';
-import { hasNews } from './headline.ts';
 import { LevelHistory, useLevelLog } from './level-history.tsx';
 
 /** Further healthy clusters are folded away, so that the topology and the timeline stay on the first screen. */

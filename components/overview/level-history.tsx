@@ -1,8 +1,8 @@
+import { LaneStrip } from '#components/charts/lanes/lane.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
-import { LevelStrip } from '#components/marks/strip.tsx';
 import { useRange } from '#components/shell/time-range.ts';
-import { LEVELS } from '#lib/model/clusters/node.ts';
+import { bandOf } from '#lib/model/state-shapes.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 /** The levels of all clusters over the page's range; undefined while they load. */
@@ -23,12 +23,13 @@ export const LevelHistory = ({
   width: number;
 }) => {
   const { spanMs, text } = useRange();
-  const segments = log?.timeline.lanes
-    .find(({ subject }) => subject === cluster)
-    ?.segments.flatMap(({ from, to, value }) =>
-      LEVELS.filter((level) => level === value).map((level) => ({ from, to, level })),
-    );
+  const segments = log?.timeline.lanes.find(({ subject }) => subject === cluster)?.segments ?? [];
   return (
-    <LevelStrip segments={segments ?? []} until={log?.to ?? 0} spanMs={spanMs} label={text} width={width} />
+    <LaneStrip
+      bands={segments.map((segment) => bandOf(segment, segment.value))}
+      to={log?.to ?? 0}
+      label={text}
+      {...{ spanMs, width }}
+    />
   );
 };

@@ -17,14 +17,14 @@ import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useTranslations } from '#components/translations.tsx';
-import { isFleet } from '#lib/view/topology/fleet.ts';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
+import { largestFleet, sizeOf, worstFirst } from '#lib/status/summaries/clusters.ts';
 
 import { ChangeLanes } from './change-lanes.tsx';
 import { ClusterTable } from './cluster-table.tsx';
 import { Totals } from './counts.tsx';
 import { EventList } from './event-list.tsx';
-import { largestFleet, sizeOf, worstFirst } from './headline.ts';
 import { NoCluster } from './no-cluster.tsx';
 import { useKinds } from './use-kinds.ts';
 import { Verdict } from './verdict.tsx';
@@ -174,7 +174,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
             <Verdict clusters={clusters} services={services} />
             {!isFleetAlone && clusters.length > 0 && <Totals clusters={sorted} />}
             {/* With a fixed width, neither button moves when the other one appears. */}
-            <span className="wide flex w-40 flex-none">
+            <span className="wide flex w-22 flex-none flex-wrap lg:w-40 lg:flex-nowrap">
               <AddButton />
               <span className="ml-auto flex">
                 <EmbedButton panel="overview" />

@@ -1,21 +1,21 @@
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
-import { openIncidentOf, useIncidents } from '#components/incidents/use-incidents.ts';
-import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
-import { isOfService, ServiceIncidentLead } from '#components/services/incident-lead.tsx';
+import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
+import { glyphOfMark } from '#components/marks/glyphs.tsx';
+import { ServiceIncidentLead } from '#components/services/incident-lead.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
 import { Headline, Lead } from '#components/shell/headline.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { SummaryLead } from '#components/summary/summary.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
-import { isPlanned } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { overviewHeadline } from '#lib/status/summaries/overview.ts';
 
-import { hasNews, useHeadline, worstFirst } from './headline.ts';
+import { useHeadline } from './use-headline.ts';
 import { useKinds } from './use-kinds.ts';
 
-/** The page's summary sentence. Problems with services come first if no cluster has failed. */
+/** The page's summary sentence. */
 export const Verdict = ({
   clusters,
   services,
@@ -27,57 +27,44 @@ export const Verdict = ({
   more?: string;
 }) => {
   const t = useTranslations();
-  const headline = useHeadline(clusters, useKinds(services).hosts);
+  const { hosts } = useKinds(services);
+  const { sentence = '', lede = '' } = useHeadline(clusters, hosts) ?? {};
   const { at } = useSnapshot();
+  const translate = useTranslate();
   const troubleText = useTroubleText();
-  const [worst] = worstFirst(clusters);
-  const open = (useIncidents() ?? []).filter(({ state }) => state === 'open');
-  const incident = openIncidentOf(open, worst?.id);
-  if (open.some(isOfService) && (worst === undefined || !hasNews(worst) || isPlanned(worst.verdict)))
+  const incidents = useOpenIncidents();
+  const headline = overviewHeadline({ clusters, hosts, incidents, services }, useLang(), translate);
+  const className = 'min-w-0 grow basis-110';
+  if (headline.about === 'service-incident')
     return (
-      <ServiceIncidentLead incidents={open}>
-        {headline?.sentence} {more}
+      <ServiceIncidentLead incidents={incidents}>
+        {sentence} {more}
       </ServiceIncidentLead>
     );
-  if (headline === null)
+  if (headline.about === 'nothing')
     return at === null ? (
       <div className="skeleton h-14 grow basis-110" />
     ) : (
-      <Headline className="min-w-0 grow basis-110">{t('ui.heading.nothing')}</Headline>
+      <Headline className={className}>{translate(headline.title)}</Headline>
     );
-  const { level, sentence, lede } = headline;
-  const trouble = services === undefined ? null : troubleText(services, 1);
-  const ofServices =
-    level === 'healthy' || (worst !== undefined && isPlanned(worst.verdict))
-      ? (trouble?.headline ?? null)
-      : null;
+  const detail = services === undefined ? '' : troubleText(services, 1).detail;
   const unread =
     services !== undefined && services.counts.unknown > 0 && t('services.some-unread', services.counts);
-  if (ofServices === null && worst !== undefined && hasNews(worst))
+  if (headline.about === 'cluster') {
+    const { summary, incident } = headline;
     return (
-      <SummaryLead
-        summary={
-          incident !== undefined && incident.clusters.length > 1 ? incident.summary : worst.verdict.summary
-        }
-        glyph={LEVEL_GLYPH[level]}
-        className="min-w-0 grow basis-110"
-      >
+      <SummaryLead summary={summary} glyph={glyphOfMark(headline.mark)} className={className}>
         <p className="mt-0.5">
-          {lede} {trouble?.detail} {unread} {incident !== undefined && <IncidentLink id={incident.id} />}{' '}
-          {more}
+          {lede} {detail} {unread} {incident !== undefined && <IncidentLink id={incident.id} />} {more}
         </p>
-        <BriefIncidents incidents={open.filter((other) => other !== incident)} />
+        <BriefIncidents incidents={incidents.filter((other) => other !== incident)} />
       </SummaryLead>
     );
+  }
   return (
-    <Lead
-      glyph={LEVEL_GLYPH[ofServices === null ? level : 'degraded']}
-      headline={ofServices ?? sentence}
-      className="min-w-0 grow basis-110"
-    >
+    <Lead glyph={glyphOfMark(headline.mark)} headline={translate(headline.title)} className={className}>
       <p className="lede col-start-2 mt-1" data-testid="lede">
-        {ofServices === null ? `${lede} ${trouble?.detail ?? ''}` : `${trouble?.detail} ${sentence} ${lede}`}{' '}
-        {unread} {more}
+        {headline.about === 'all' ? `${lede} ${detail}` : `${detail} ${sentence} ${lede}`} {unread} {more}
       </p>
     </Lead>
   );

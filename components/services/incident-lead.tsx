@@ -2,10 +2,7 @@ import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { SummaryLead } from '#components/summary/summary.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
-
-/** Whether an incident is open and about a service. */
-export const isOfService = ({ state, service }: IncidentDto): boolean =>
-  state === 'open' && service !== undefined;
+import { widestOfService } from '#lib/status/summaries/incidents.ts';
 
 /** The top of a page: the summary of the service incident that reaches furthest, and the other incidents in a line each. */
 export const ServiceIncidentLead = ({
@@ -15,9 +12,7 @@ export const ServiceIncidentLead = ({
   incidents: readonly IncidentDto[];
   children: React.ReactNode;
 }) => {
-  const [first] = incidents
-    .filter(isOfService)
-    .sort((a, b) => b.summary.subjects.length - a.summary.subjects.length);
+  const first = widestOfService(incidents);
   return (
     first && (
       <SummaryLead summary={first.summary} glyph={first.severity} className="min-w-0 grow basis-110">

@@ -13,10 +13,11 @@ import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { CallDto } from '#lib/infrastructure/api/schema.ts';
 import { FAILING_SHARE } from '#lib/model/service.ts';
+import { isOfService } from '#lib/status/summaries/incidents.ts';
 import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { CallsSection } from './calls-section.tsx';
-import { isOfService, ServiceIncidentLead } from './incident-lead.tsx';
+import { ServiceIncidentLead } from './incident-lead.tsx';
 import { MapSection } from './map-section.tsx';
 import { PodTable } from './pod-table.tsx';
 import { KIND_NAMES, Replicas } from './replicas.tsx';

@@ -1,21 +1,24 @@
 import { useRef } from 'react';
 
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { useIncidents } from '#components/incidents/use-incidents.ts';
+import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
+import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { SearchBox } from '#components/shell/search-box.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useOptions } from '#components/shell/use-options.ts';
-import { useTranslations } from '#components/translations.tsx';
+import { Sentences } from '#components/summary/sentences.tsx';
+import { useTranslate, useTranslations } from '#components/translations.tsx';
+import { isOfService } from '#lib/status/summaries/incidents.ts';
+import { servicesHeadline } from '#lib/status/summaries/services.ts';
 
 import { CallsSection } from './calls-section.tsx';
 import { HostTable } from './host-table.tsx';
-import { isOfService, ServiceIncidentLead } from './incident-lead.tsx';
+import { ServiceIncidentLead } from './incident-lead.tsx';
 import { MapSection } from './map-section.tsx';
 import { ServiceTable } from './service-table.tsx';
-import { useTroubleText } from './service-text.ts';
 import { useInfrastructure } from './use-infrastructure.ts';
 
 const TYPING_MS = 300;
@@ -29,24 +32,21 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
   const { data: all } = useInfrastructure();
   const selected = { q: q === '' ? null : q };
   const { data: found, error } = useInfrastructure(selected);
-  const troubleText = useTroubleText();
-  const incidents = (useIncidents() ?? []).filter(isOfService);
+  const translate = useTranslate();
+  const incidents = useOpenIncidents().filter(isOfService);
   if (all === undefined || found === undefined)
     return error === undefined ? <div className="skeleton h-96" /> : <Failure message={error.message} />;
   const { counts } = all;
-  const trouble = troubleText(all, 2);
+  const { mark, title, cause } = servicesHeadline(all, incidents, translate);
   const totals = `${t('services.counts', counts)} ${counts.unknown > 0 ? t('services.unread', counts) : ''}`;
   return (
     <>
       {incidents.length > 0 ? (
         <ServiceIncidentLead incidents={incidents}>{totals}</ServiceIncidentLead>
       ) : (
-        <Lead
-          glyph={trouble.headline !== null ? 'degraded' : counts.unknown > 0 ? 'unknown' : 'up'}
-          headline={trouble.headline ?? t(counts.unknown > 0 ? 'services.none-known' : 'services.well')}
-        >
+        <Lead glyph={glyphOfMark(mark)} headline={translate(title)}>
           <p className="lede col-start-2 mt-1">
-            {trouble.detail} {totals}
+            <Sentences texts={cause} /> {totals}
           </p>
         </Lead>
       )}

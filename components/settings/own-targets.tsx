@@ -5,6 +5,7 @@ import { Button } from '#components/marks/button.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
+import { Pending } from '#components/shell/opening.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
@@ -24,7 +25,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
   const t = useTranslations();
   const { since } = useTimes();
   const isReadOnly = useIsReadOnly();
-  const { data, refresh } = useRead(address('/api/targets'));
+  const { data, isLoading, refresh } = useRead(address('/api/targets'));
   const changed = (): void => {
     refresh();
     onChange();
@@ -56,6 +57,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
           <WatchAddress onAdded={changed} names={targets.map(({ name }) => name)} />
         </div>
       )}
+      {isLoading && <Pending />}
       {targets.length > 0 && (
         <div className="scroll-x">
           <SectionHead title={t('ui.watch.own')} note={t('ui.watch.own-note')} />

@@ -36,7 +36,7 @@ export const ClusterPicker = () => {
     ));
   return (
     <select
-      className="select max-w-52 min-w-0 min-[1400px]:max-w-72"
+      className="select truncate max-w-52 min-w-0 min-[1400px]:max-w-72"
       aria-label={t('ui.pick-cluster')}
       value={path === '/topology' ? named : decodeURIComponent(shown)}
       onChange={(event) => {

@@ -1,13 +1,13 @@
 import { createContext, use, useSyncExternalStore } from 'react';
 import useSWRImmutable from 'swr/immutable';
 
-import { sizeOf } from '#components/overview/headline.ts';
 import { useLang } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Naming } from '#lib/model/titles.ts';
+import { sizeOf } from '#lib/status/summaries/clusters.ts';
 import { getJson } from '#lib/view/client/http.ts';
 import { emptySnapshot, latest, subscriptions } from '#lib/view/client/live-store.ts';
 import type { Snapshot } from '#lib/view/client/live-store.ts';

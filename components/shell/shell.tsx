@@ -22,6 +22,7 @@ import { useHref } from './link.tsx';
 import { FirstProvider, useSnapshot } from './live.ts';
 import type { FirstSnapshot } from './live.ts';
 import { Timed, useIsolated } from './lost-connection.tsx';
+import { useIsOpening } from './opening.tsx';
 import { toggleTheme } from './preferences.ts';
 import type { Entry } from './palette.tsx';
 import { Rail } from './rail.tsx';
@@ -145,6 +146,8 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
   const [searched, setSearched] = useState('');
   if (open !== 'palette' && searched !== '') setSearched('');
   const isWall = useWall();
+  const main = useRef<HTMLElement>(null);
+  const isOpening = useIsOpening(main);
   const commands = useCommands(setOpen);
   /** When `g` was pressed, on the clock of event timestamps, which starts at zero. */
   const wentAt = useRef(-Infinity);
@@ -203,7 +206,13 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         onSearch={() => setOpen('palette')}
         time={<TimeField open={open === 'time'} onOpen={(isOpen) => setOpen(isOpen ? 'time' : null)} />}
       />
-      <main className={isOld ? 'main lost' : 'main'} id="main" tabIndex={-1}>
+      <main
+        className={isOld ? 'main lost' : 'main'}
+        id="main"
+        tabIndex={-1}
+        ref={main}
+        data-opening={isOpening ? '' : undefined}
+      >
         <Failure />
         <Canary />
         <Troubles />
@@ -247,16 +256,18 @@ const syncWithPage = (first: FirstSnapshot | null): void => {
 /** Everything around a page: navigation, top bar, drawers, language and the live snapshot. */
 export const Shell = ({
   lang,
+  serverZone,
   first,
   children,
 }: {
   lang: Lang;
+  serverZone: string;
   first: FirstSnapshot | null;
   children: React.ReactNode;
 }) => {
   useState(() => syncWithPage(first)); // once, before any child reads the clock
   return (
-    <LangProvider value={lang}>
+    <LangProvider value={lang} serverZone={serverZone}>
       <FirstProvider value={first}>
         <Timed>
           <Titled>

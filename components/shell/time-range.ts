@@ -1,6 +1,7 @@
 import { usePathname, useSearchParams } from 'next/navigation';
 
 import { useTranslations } from '#components/translations.tsx';
+import { fittedRange } from '#lib/model/fitted-range.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { formatRange, parseRange } from '#lib/view/time-range.ts';
@@ -9,9 +10,7 @@ import { useInstant } from './instant.tsx';
 import { useRecorded } from './live.ts';
 import { useClockValue } from './use-now.ts';
 
-const HOUR_MS = 3_600_000;
 const NAMES = ['15m', '1h', '6h', '24h', '7d'] as const;
-const FITTED_MS = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180].map((minutes) => minutes * 60_000);
 /** These pages show data that may be older than the installation. */
 const OF_PUSHED_DATA = /^\/(?:explore|dashboards|logs|traces|rules)/;
 
@@ -44,19 +43,15 @@ export const useRangeText = (): ((spanMs: Ms) => string) => {
   };
 };
 
-/**
- * The range that every chart shows, from `?range=`. It ends at the page's time. By default, six hours, or less if
- * there is less history, so that the charts of a new installation aren't nearly empty.
- */
+/** The range that every chart shows, from `?range=` or else fitted to the history. It ends at the page's time. */
 export const useRange = (): Range => {
   const chosenMs = parseRange(useSearchParams().get('range'));
   const { since, openedAt } = useRecorded();
   const { at } = useInstant();
-  const minMs = OF_PUSHED_DATA.test(usePathname()) ? HOUR_MS / 4 : 0;
-  const usualMs = useClockValue((now) => {
-    const recordedMs = Math.max(minMs, (at?.getTime() ?? (now || openedAt)) - since);
-    return FITTED_MS.find((each) => recordedMs <= each) ?? 6 * HOUR_MS;
-  });
+  const mayBeOlder = OF_PUSHED_DATA.test(usePathname());
+  const usualMs = useClockValue((now) =>
+    fittedRange((at?.getTime() ?? (now || openedAt)) - since, mayBeOlder),
+  );
   const spanMs = useFormerRange() ?? chosenMs ?? usualMs;
   const name = NAMES.find((each) => (parseRange(each) ?? 0) >= spanMs) ?? '7d';
   return { spanMs, text: useRangeText()(spanMs), name };

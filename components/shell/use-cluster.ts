@@ -1,7 +1,7 @@
-import { sizeOf } from '#components/overview/headline.ts';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterDto, ClusterRowDto } from '#lib/status/schema.ts';
+import { sizeOf } from '#lib/status/summaries/clusters.ts';
 import { address } from '#lib/view/api.ts';
-import { isFleet } from '#lib/view/topology/fleet.ts';
 
 import { useRead } from './read.ts';
 

@@ -1,7 +1,7 @@
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { LEVELS_WORST_FIRST, Totals } from '#components/overview/counts.tsx';
-import { useHeadline } from '#components/overview/headline.ts';
+import { useHeadline } from '#components/overview/use-headline.ts';
 import { Verdict } from '#components/overview/verdict.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
 import { Lead } from '#components/shell/headline.tsx';

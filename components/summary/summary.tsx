@@ -5,17 +5,19 @@ import { Overlay } from '#components/shell/dialog.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { SummaryDto } from '#lib/events/api/schema.ts';
+import { causeAfterTitle } from '#lib/status/summaries/headline.ts';
 
 import { Sentences, SubjectName } from './sentences.tsx';
 import type { Subject } from './sentences.tsx';
 
 /** Impact, cause and next step. A line with nothing to say is left out. */
-export const SummaryLines = ({ summary: { impact, cause, next, subjects } }: { summary: SummaryDto }) => {
+export const SummaryLines = ({ summary }: { summary: SummaryDto }) => {
+  const { impact, next, subjects } = summary;
   const t = useTranslations();
   const [listed, setListed] = useState<Subject['kind'] | null>(null);
   const lines = [
     { label: t('incidents.impact'), texts: impact },
-    { label: t('incidents.cause'), texts: cause },
+    { label: t('incidents.cause'), texts: causeAfterTitle(summary) },
     { label: t('summary.next'), texts: next === null ? [] : [next] },
   ].filter(({ texts }) => texts.length > 0);
   return (

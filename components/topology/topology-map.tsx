@@ -1,5 +1,6 @@
 import { useWidth } from '#components/charts/use-width.ts';
 import { useNameOf, useTranslations, WithinCluster } from '#components/translations.tsx';
+import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { nameLength, shortNames } from '#lib/model/strings/short-names.ts';
 import { groupsOf, notableOf, placeKindsOf } from '#lib/view/topology/groups.ts';
@@ -55,7 +56,12 @@ const Drawing = (props: MapProps & { width: number }) => {
   const groupBy = sides.length > 0 ? undefined : (props.groupBy ?? kinds[0]);
   const shown = notableOf(cluster.members, sides, maxMembers);
   const groups = groupsOf(shown, nodes, sides, groupBy);
-  const captions = groups.map(({ heading }) => captionOf(heading));
+  const captions = groups.map(({ heading, members: own }) => {
+    const caption = captionOf(heading);
+    // What its failure would do is no question anymore.
+    const hasFailed = caption?.place !== undefined && own.every((member) => shownState(member) === 'down');
+    return hasFailed ? { title: caption.title, place: caption.place } : caption;
+  });
   const hasNotes = !compact && captions.some((caption) => caption?.note !== undefined);
   const links = linksOf(cluster, sides, (node) => edges === 'all' || selected?.has(node) === true);
 

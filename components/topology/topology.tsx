@@ -8,7 +8,6 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
-import { worstFirst } from '#components/overview/headline.ts';
 import { NoCluster } from '#components/overview/no-cluster.tsx';
 import { colouringIn } from '#components/fleet/colour-choice.tsx';
 import { FleetTable } from '#components/fleet/fleet-table.tsx';
@@ -20,11 +19,13 @@ import { PageFailure } from '#components/shell/failure.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { useHref } from '#components/shell/link.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
+import { Pending } from '#components/shell/opening.tsx';
 import { useCluster } from '#components/shell/use-cluster.ts';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useLang, useTranslations, WithinCluster } from '#components/translations.tsx';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { isFleet } from '#lib/view/topology/fleet.ts';
+import { worstFirst } from '#lib/status/summaries/clusters.ts';
 import { placeKindsOf } from '#lib/view/topology/groups.ts';
 import { sidesOf } from '#lib/view/topology/sides.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
@@ -150,7 +151,7 @@ export const Topology = () => {
         </div>
       </ServicesView>
     );
-  if (isOfAll) return <AllClusters hasServices={services > 0} />;
+  if (isOfAll) return <AllClusters services={infrastructure} />;
   if (id === null && snapshot.at !== null)
     return (
       <>
@@ -179,6 +180,8 @@ export const Topology = () => {
       <div className="gap-6 xl:flex">
         <div className="min-w-0 flex-1">
           <ClusterHead cluster={cluster} />
+          {/* The map is grouped by the places of its nodes. */}
+          {!hasNodes(snapshot) && <Pending />}
           <ViewBar {...{ cluster, views, view, edges, places, groupBy }}>
             <WhatIfButton whatIf={whatIf} node={chosen?.id} />
           </ViewBar>

@@ -3,8 +3,8 @@ import { Segments } from '#components/marks/segments.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
-import { isFleet } from '#lib/view/topology/fleet.ts';
 import type { PlaceKind } from '#lib/view/topology/groups.ts';
 
 export const VIEWS = ['map', 'matrix', 'table', 'services'] as const;

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 
+import { ticksOf } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -24,7 +25,7 @@ const Cells = ({ grid }: { grid: LatencyGrid }) => {
   const every = Math.ceil(LABEL_HEIGHT / rowHeight);
   return (
     <>
-      {scale.ticks.map((tick) => (
+      {ticksOf(scale).map((tick) => (
         <g key={tick}>
           <path d={`M${scale.x(tick)} ${TOP}V${BOTTOM}`} stroke="var(--grid)" />
           <text x={scale.x(tick)} y={BOTTOM + 15} textAnchor="middle" fontSize="11" fill="var(--ink-3)">

@@ -130,12 +130,14 @@ export interface Resolved {
 /**
  * Reads the values of all variables, each after those that it contains, and chooses among them.
  * @param asked the values that the user wants of a variable; none: its default
+ * @param bounded runs the work that a user's regular expression can make endless
  */
 export const resolveVariables = async (
   variables: readonly Variable[],
   asked: (name: string) => readonly string[],
   range: TimeGrid,
   source: Source,
+  bounded = (work: () => Option[]): Option[] => work(),
 ): Promise<Resolved> => {
   const choices: Record<string, Chosen> = {};
   const menus: Record<string, Menu> = {};
@@ -148,7 +150,9 @@ export const resolveVariables = async (
     for (const needed of needsOf(variable)) await resolve(needed);
     const known = { ...builtIns(range, ASSUMED_SCRAPE_MS), ...choices };
     try {
-      const options = optionsOf(variable, await readValues(variable, known, range, source), known);
+      const values = await readValues(variable, known, range, source);
+      const work = (): Option[] => optionsOf(variable, values, known);
+      const options = variable.regex === undefined ? work() : bounded(work);
       const menu = { options, selected: selectionOf(variable, options, asked(name)) };
       menus[name] = menu;
       choices[name] = choose(variable, menu, known, range);

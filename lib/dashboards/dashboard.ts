@@ -28,6 +28,9 @@ type Kind = (typeof PANEL_KINDS)[number];
 
 export const isQueryKind = (kind: Kind): boolean => QUERY_KINDS.some((each) => each === kind);
 export const isClusterKind = (kind: Kind): kind is ClusterKind => CLUSTER_KINDS.some((each) => each === kind);
+/** The embeddable panel that draws one of these. */
+export const embedPanelOf = (kind: ClusterKind): 'cluster' | Exclude<ClusterKind, 'quorum'> =>
+  kind === 'quorum' ? 'cluster' : kind;
 /** Whether a panel shows one number for each series. */
 export const isReduced = (kind: Kind): boolean => ['value', 'gauge', 'bars', 'pie'].includes(kind);
 
@@ -71,7 +74,7 @@ const QuerySchema = z.strictObject({
 });
 export type Query = z.output<typeof QuerySchema>;
 
-const PanelSchema = z.strictObject({
+export const PanelSchema = z.strictObject({
   kind: z.enum(PANEL_KINDS),
   title: z.string().max(500),
   /** In twelfths of the page. */

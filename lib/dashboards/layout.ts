@@ -10,6 +10,10 @@ export interface Entry {
   readonly panel: Panel;
 }
 
+/** The panels of a stored dashboard, keyed by their position. */
+export const entriesIn = (panels: readonly Panel[]): Entry[] =>
+  panels.map((panel, i) => ({ key: String(i), panel }));
+
 /** A panel on the grid. */
 export interface Tile extends Entry, Place {
   readonly y: number;

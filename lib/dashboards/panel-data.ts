@@ -2,6 +2,7 @@ import type { TimeGrid } from '#lib/model/time-grid.ts';
 
 import { merge } from './combine.ts';
 import type { Panel } from './dashboard.ts';
+import { isQueryKind } from './dashboard.ts';
 import { styled } from './display.ts';
 import type { StyledField } from './display.ts';
 import { sortRows } from './frame.ts';
@@ -12,7 +13,7 @@ import type { Scope } from './questions.ts';
 import { framesOf } from './result-frames.ts';
 import type { Answered } from './result-frames.ts';
 import { seriesText } from './source.ts';
-import type { Result, Source } from './source.ts';
+import type { Question, Result, Source } from './source.ts';
 import { transform } from './transform.ts';
 import { TransformationSchema } from './transformation.ts';
 import type { Transformation } from './transformation.ts';
@@ -93,24 +94,26 @@ const needsAll = ({ kind, transformations = [], overrides = [] }: Panel): boolea
   transformations.length > 0 ||
   overrides.some(({ style }) => (style.stack ?? 'none') !== 'none');
 
+/** Whether a panel has queries whose results it may show. */
+export const isQueried = ({ kind, gaps = [] }: Panel): boolean =>
+  isQueryKind(kind) && !gaps.some(({ hidesData }) => hidesData);
+
 /**
- * Evaluates the queries of a panel, and applies its transformations and styles.
+ * Gets the answers to the questions of a panel, and applies its transformations and styles.
  * @param unitOf the unit of an expression, for panels that name none
  * @throws Withheld, or the error of a query without which the others would mislead
  */
-export const loadPanel = async <Answer extends Result>(
+export const answerPanel = async <Answer extends Result>(
   panel: Panel,
-  scope: Scope,
-  source: Source<Answer>,
-  unitOf: (expr: string) => string = () => '',
+  questions: readonly Question[],
+  scope: Pick<Scope, 'at' | 'choices'>,
+  ask: (question: Question, index: number) => Promise<Answer>,
+  unitOf: (expr: string) => string,
 ): Promise<PanelData<Answer>> => {
-  const questions = questionsOf(panel, scope);
   const errors: unknown[] = [];
   const results = await Promise.all(
-    questions.map((question) =>
-      source
-        .query({ ...question, limit: question.limit + 1 })
-        .catch((cause: unknown) => void errors.push(cause)),
+    questions.map((question, i) =>
+      ask({ ...question, limit: question.limit + 1 }, i).catch((cause: unknown) => void errors.push(cause)),
     ),
   );
   if (errors.length > 0 && (needsAll(panel) || errors.length === questions.length)) throw errors[0];
@@ -157,3 +160,12 @@ export const loadPanel = async <Answer extends Result>(
     cutAt: cut?.limit ?? null,
   };
 };
+
+/** The same, with the questions of a scope and the answers of a source. */
+export const loadPanel = async <Answer extends Result>(
+  panel: Panel,
+  scope: Scope,
+  source: Source<Answer>,
+  unitOf: (expr: string) => string = () => '',
+): Promise<PanelData<Answer>> =>
+  answerPanel(panel, questionsOf(panel, scope), scope, (question) => source.query(question), unitOf);

@@ -5,7 +5,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { isReduced } from './dashboard.ts';
 import type { Panel, Query } from './dashboard.ts';
 import { isLast } from './reducers.ts';
-import type { Question } from './source.ts';
+import type { Labels, Question } from './source.ts';
 import { builtIns, fillVariables, variablesIn } from './variables.ts';
 import type { Choices } from './variables.ts';
 import { Withheld } from './withheld.ts';
@@ -24,6 +24,20 @@ export interface Scope {
   /** The scrape interval of each job. */
   readonly scrapeMs: Readonly<Record<string, Ms>>;
 }
+
+/** The longest scrape interval of each job. @param jobs also those that Quorate doesn't scrape itself */
+export const scrapeIntervals = (
+  targets: readonly { readonly labels: Labels; readonly scrapeInterval: string }[],
+  jobs: readonly string[],
+): Scope['scrapeMs'] => {
+  const scraped = new Map<string, Ms>();
+  for (const {
+    labels: { job = '' },
+    scrapeInterval,
+  } of targets)
+    scraped.set(job, Math.max(scraped.get(job) ?? 0, parseDuration(scrapeInterval) ?? ASSUMED_SCRAPE_MS));
+  return Object.fromEntries([...jobs.map((job) => [job, ASSUMED_SCRAPE_MS] as const), ...scraped]);
+};
 
 /** The longest interval of the jobs that an expression names, or of all if one of its ranges names none. */
 const scrapeIntervalOf = (expr: string, scrapeMs: Scope['scrapeMs']): Ms => {

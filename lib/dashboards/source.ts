@@ -20,7 +20,7 @@ export interface Result {
 /** An expression that is ready to be evaluated. */
 export interface Question extends TimeGrid {
   readonly expr: string;
-  readonly language: Query['language'];
+  readonly language?: Query['language'];
   /** Only at `to`. */
   readonly isInstant: boolean;
   /** Of series or lines. */

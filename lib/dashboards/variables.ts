@@ -14,7 +14,7 @@ export interface Option {
 /** What was chosen for a variable. */
 export interface Chosen {
   readonly options: readonly Option[];
-  readonly isAll?: boolean;
+  readonly isAll?: boolean | undefined;
   /** Replaces the values in expressions, as it is. */
   readonly allValue?: string | undefined;
   readonly isPattern?: boolean | undefined;

@@ -56,7 +56,7 @@ test('accepts a token only for the content it was created for', async () => {
   fc.assert(
     fc.property(content, (snippet) => {
       const isSame = Object.entries(CHART).every(
-        ([field, value]) => snippet[field as keyof EmbedContent] === value,
+        ([field, value]) => snippet[field as keyof typeof snippet] === value,
       );
       assert.equal(embeds.verify(token, snippet), isSame);
     }),

@@ -15,6 +15,9 @@ const contentFields = {
   query: z.string().nullable(),
   at: z.string().nullable(),
   range: z.string().nullable(),
+  /** Only the panel `dashboard` has these. */
+  dashboard: z.string().optional(),
+  variables: z.string().optional(),
 };
 const embedContent = z.object(contentFields);
 
@@ -50,8 +53,9 @@ const USE_PRECISION_MS = 1000;
 
 /** `<id>.<HMAC-SHA-256>` over the ID and the content (RFC 2104). JSON keeps adjacent fields apart. */
 const tokenOf = (signingKey: string, id: string, content: EmbedContent): string => {
-  const { panel, cluster, node, query, at, range } = content;
-  const signed = JSON.stringify([id, panel, cluster, node, query, at, range]);
+  const { panel, cluster, node, query, at, range, dashboard, variables } = content;
+  const ofDashboard = dashboard === undefined ? [] : [dashboard, variables];
+  const signed = JSON.stringify([id, panel, cluster, node, query, at, range, ...ofDashboard]);
   const key = Buffer.from(signingKey, 'base64url');
   return `${id}.${createHmac('sha256', key).update(signed).digest('base64url')}`;
 };

@@ -16,3 +16,9 @@ test('a time has as much of its date as isn’t obvious', () => {
     '6 Jan 2027',
   ]);
 });
+
+test('in a given time zone, a day ends at that zone’s midnight', () => {
+  const [at, today] = [new Date('2026-03-10T15:30:00Z'), new Date('2026-03-10T16:30:00Z')];
+  assert.equal(writeInstant(at, 'en', today, 'UTC'), '15:30:00');
+  assert.match(writeInstant(at, 'en', today, 'Asia/Shanghai'), /^Tue 10,? 23:30:00$/);
+});

@@ -1,3 +1,5 @@
+import type { LocalTime } from '#lib/model/local-time.ts';
+import { localTime } from '#lib/model/local-time.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 
 import { localeOf } from './lang.ts';
@@ -13,8 +15,12 @@ const DATES = {
 /** Creating a format takes a hundred times longer than using it. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-const formatOf = (lang: Lang, date: keyof typeof DATES): Intl.DateTimeFormat => {
-  const key = `${lang} ${date}`;
+const formatOf = (
+  lang: Lang,
+  date: keyof typeof DATES,
+  timeZone: string | undefined,
+): Intl.DateTimeFormat => {
+  const key = `${lang} ${date} ${timeZone}`;
   const known = formats.get(key);
   if (known !== undefined) return known;
   const format = new Intl.DateTimeFormat(localeOf(lang), {
@@ -22,21 +28,30 @@ const formatOf = (lang: Lang, date: keyof typeof DATES): Intl.DateTimeFormat => 
     minute: '2-digit',
     second: '2-digit',
     hourCycle: 'h23',
+    timeZone,
     ...DATES[date],
   });
   formats.set(key, format);
   return format;
 };
 
-const dateFor = (at: Date, today: Date): keyof typeof DATES => {
-  if (at.toDateString() === today.toDateString()) return 'none';
+const dayOf = (at: Date, timeZone: string | undefined): Pick<LocalTime, 'year' | 'month' | 'day'> =>
+  timeZone === undefined
+    ? { year: at.getFullYear(), month: at.getMonth() + 1, day: at.getDate() }
+    : localTime(at.getTime(), timeZone);
+
+const dateFor = (at: Date, today: Date, timeZone: string | undefined): keyof typeof DATES => {
+  if (at === today) return 'none';
+  const [a, b] = [dayOf(at, timeZone), dayOf(today, timeZone)];
+  if (a.year === b.year && a.month === b.month && a.day === b.day) return 'none';
   if (Math.abs(at.getTime() - today.getTime()) < 6 * DAY_MS) return 'weekday';
-  return at.getFullYear() === today.getFullYear() ? 'month' : 'year';
+  return a.year === b.year ? 'month' : 'year';
 };
 
 /**
- * `14:32:07` in the time zone of the process or browser, with as much of the date as isn't obvious `today`.
+ * `14:32:07`, with as much of the date as isn't obvious `today`.
  * @param today absent: no day is shown
+ * @param timeZone absent: that of the process or browser
  */
-export const writeInstant = (at: Date, lang: Lang, today = at): string =>
-  formatOf(lang, dateFor(at, today)).format(at);
+export const writeInstant = (at: Date, lang: Lang, today = at, timeZone?: string): string =>
+  formatOf(lang, dateFor(at, today, timeZone), timeZone).format(at);

@@ -6,6 +6,7 @@ import type { Text } from '#lib/model/text.ts';
 import { namesBy, NO_TITLES } from '#lib/model/titles.ts';
 import type { Titles } from '#lib/model/titles.ts';
 
+import en from './en.json' with { type: 'json' };
 import { inEnglish } from './english.ts';
 import type { Lang } from './lang.ts';
 import { createTranslator } from './translator.ts';
@@ -16,6 +17,10 @@ const TRANSLATORS: Readonly<Record<Lang, Translate>> = {
   en: inEnglish,
   zh: createTranslator('zh', zh),
 };
+
+/** A translator with the times of a zone; undefined: the server's. */
+export const translatorIn = (lang: Lang, timeZone: string | undefined): Translate =>
+  timeZone === undefined ? TRANSLATORS[lang] : createTranslator(lang, { en, zh }[lang], undefined, timeZone);
 
 /** Open pages get the same sentences every second. The size counts characters, and suits a thousand clusters in trouble. */
 const rendered = new LRUCache<string, string>({

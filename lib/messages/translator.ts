@@ -27,9 +27,14 @@ const compile = (message: string): ReturnType<typeof compileMessage> => {
   return known;
 };
 
-const instantOf = (text: string, lang: Lang, today: Date | undefined): string => {
+const instantOf = (
+  text: string,
+  lang: Lang,
+  today: Date | undefined,
+  timeZone: string | undefined,
+): string => {
   const at = new Date(text);
-  return Number.isNaN(at.getTime()) ? text : writeInstant(at, lang, today);
+  return Number.isNaN(at.getTime()) ? text : writeInstant(at, lang, today, timeZone);
 };
 
 /** Names come from outside. An unknown value is shown as a question mark, never as a zero or an empty text. */
@@ -48,8 +53,14 @@ const IN_BRACKETS = new RegExp(` \\(${NO_TERM}\\)|（${NO_TERM}）`, 'g');
 
 /**
  * @param today the reader's current day: times on other days include the day; absent: no day is shown
+ * @param timeZone absent: that of the process or browser
  */
-export const createTranslator = (lang: Lang, catalog: Catalog, today?: Date): Translate => {
+export const createTranslator = (
+  lang: Lang,
+  catalog: Catalog,
+  today?: Date,
+  timeZone?: string,
+): Translate => {
   const ofNumber =
     (write: (value: number) => string) =>
     (value: unknown): string =>
@@ -78,7 +89,7 @@ export const createTranslator = (lang: Lang, catalog: Catalog, today?: Date): Tr
       duration: ofNumber((ms) => writeSpan(ms, lang)),
       decimal: ofNumber((value) => value.toFixed(1)),
       quantity: ofNumber((value) => value.toLocaleString('en')),
-      instant: (value: unknown) => instantOf(String(value), lang, today),
+      instant: (value: unknown) => instantOf(String(value), lang, today, timeZone),
       term: (value: unknown) => (value === '?' ? NO_TERM : termText(value)),
       place: ofKind('place', 'name'),
       places: ofKind('places', 'count'),

@@ -23,6 +23,9 @@ interface EmbedPage {
   /** URL that the panel loads its data from after the first render. */
   readonly address: Address<EmbedDto>;
   readonly refreshMs: Ms;
+  readonly timeZone?: string | undefined;
+  readonly isTransparent?: boolean;
+  readonly hasHeader?: boolean;
   /** Data for the first render. */
   readonly first: EmbedDto | null;
   readonly problem: string | null;
@@ -56,7 +59,8 @@ export const readEmbedPage = async (panel: string, search: Search): Promise<Embe
   };
   try {
     const first = await server().readFramedEmbed(panel, query, lang, await headers());
-    return { ...page, refreshMs: server().embedOptions(query, lang).refreshMs, first, problem: null };
+    const { refreshMs, timeZone, isTransparent, hasHeader } = server().embedOptions(query, lang);
+    return { ...page, refreshMs, timeZone, isTransparent, hasHeader, first, problem: null };
   } catch (cause) {
     return { ...page, refreshMs: WHENEVER_MS, first: null, problem: server().problemOf(cause).body.message };
   }

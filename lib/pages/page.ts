@@ -7,9 +7,11 @@ import { cache } from 'react';
 import type { SessionDto } from '#lib/accounts/api/schema.ts';
 import { engineOrNull } from '#lib/engine/handle.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
+import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { isolated } from '#lib/messages/visible.ts';
+import { isTimeZone } from '#lib/model/local-time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { namesBy, NO_NAMING } from '#lib/model/titles.ts';
 import type { Naming, Titles } from '#lib/model/titles.ts';
@@ -29,6 +31,10 @@ export const readPreferences = async (): Promise<{ lang: Lang; theme: 'light' | 
   const theme = server().cookieIn(cookies, 'theme');
   return { lang, theme: theme === 'dark' || theme === 'light' ? theme : 'auto' };
 };
+
+/** The time zone of sentences until the browser has taken over the page. */
+export const SERVER_ZONE =
+  [new Intl.DateTimeFormat().resolvedOptions().timeZone].find((zone) => zone && isTimeZone(zone)) ?? 'UTC';
 
 /** Who opens a page. */
 export const readReader = async (): Promise<SessionDto> => {
@@ -56,6 +62,10 @@ const mayRead = async (): Promise<boolean> => {
   const request = { headers: await headers() };
   return engineOrNull() !== null && server().mayReadPages(request);
 };
+
+/** @throws Problem if `?at=` is no time */
+const timeOf = (at: string | null): Ms | null =>
+  server().parseQuery(server().AT, new URLSearchParams(at === null ? {} : { at })).at;
 
 /** The titles and checks; none for a reader who must log in. */
 export const readNaming = async (): Promise<Naming> =>
@@ -111,6 +121,23 @@ export const readFirstServices = async (at: string | null): Promise<Infrastructu
   }
 };
 
+/** The open incidents for a page's `?at=`; none if they can't be read in time. */
+export const readFirstIncidents = async (
+  given: string | readonly string[] | undefined,
+): Promise<{ at: string | null; read: readonly IncidentDto[] }> => {
+  const at = typeof given === 'string' ? given : null;
+  const read = async (): Promise<readonly IncidentDto[]> =>
+    server().readOpenIncidents({ lang: (await readPreferences()).lang, at: timeOf(at) });
+  return { at, read: (await mayRead()) ? await promptOr(read(), []) : [] };
+};
+
+/** What an incident's page says first; null: unknown, or not in time. */
+export const readFirstIncident = async (id: string, at: string | null): Promise<IncidentDto | null> => {
+  const read = async (): Promise<IncidentDto> =>
+    server().readIncidentHead(id, { lang: (await readPreferences()).lang, at: timeOf(at) });
+  return (await mayRead()) ? promptOr(read(), null) : null;
+};
+
 /** How long a page waits for a trace. Large ones take longer, and are loaded by the browser. */
 const TRACE_MS = 300;
 
@@ -134,7 +161,7 @@ const isFound = async (at: string | null, read: (at: Ms | null) => Promise<unkno
   if (!(await mayRead())) return true;
   const look = async (): Promise<boolean> => {
     try {
-      await read(server().parseQuery(server().AT, new URLSearchParams(at === null ? {} : { at })).at);
+      await read(timeOf(at));
       return true;
     } catch (cause) {
       return server().problemOf(cause).body.code !== 'not-found';
@@ -151,4 +178,4 @@ export const isKnownNode = (id: string, at: string | null): Promise<boolean> =>
 export const isKnownRule = (id: string, at: string | null): Promise<boolean> =>
   isFound(at, (past) => server().readRule(id, past));
 export const isKnownIncident = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => server().readIncident(id, { lang: 'en', at: past }));
+  isFound(at, (past) => server().readIncidentHead(id, { lang: 'en', at: past }));

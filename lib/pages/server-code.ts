@@ -9,7 +9,7 @@ import { embedOptions, embedTheme } from '#lib/embeds/api/options.ts';
 import { problemOf } from '#lib/http/problem.ts';
 import { AT, parseQuery } from '#lib/http/query.ts';
 import { langIn } from '#lib/http/request.ts';
-import { readIncident } from '#lib/incidents/api/incidents.ts';
+import { readIncidentHead, readOpenIncidents } from '#lib/incidents/api/incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { countClusters, readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
@@ -34,9 +34,10 @@ export const SERVER_CODE = {
   readCluster,
   readClusters,
   readFramedEmbed,
-  readIncident,
+  readIncidentHead,
   readInfrastructure,
   readNode,
+  readOpenIncidents,
   readRule,
   readStatus,
   readTrace,

@@ -9,9 +9,21 @@ interface Props {
 }
 
 export default async function EmbedRoute({ params, searchParams }: Props) {
-  const { theme, isFitted, ...panel } = await readEmbedPage((await params).panel, await searchParams);
+  const {
+    theme,
+    isFitted,
+    isTransparent = false,
+    hasHeader = true,
+    ...panel
+  } = await readEmbedPage((await params).panel, await searchParams);
   return (
-    <main data-theme={theme} lang={localeOf(panel.lang)} className={isFitted ? undefined : 'panel-frame'}>
+    <main
+      data-theme={theme}
+      data-transparent={isTransparent}
+      data-header={hasHeader}
+      lang={localeOf(panel.lang)}
+      className={isFitted ? undefined : 'panel-frame'}
+    >
       <EmbedPanel {...panel} />
       {isFitted && <HeightReport />}
     </main>

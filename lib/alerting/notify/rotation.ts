@@ -1,6 +1,5 @@
+import { localTime } from '#lib/model/local-time.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { localTime } from './time-interval.ts';
 
 /** Receivers that take turns. Each is notified only during its shifts. */
 export interface Rotation {

@@ -1,10 +1,9 @@
 import { HOURS } from '#lib/model/alerts/rule-annotations.ts';
+import { localTime } from '#lib/model/local-time.ts';
 import { parseHours } from '#lib/model/rules/hours.ts';
 import type { Hours } from '#lib/model/rules/hours.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { localTime } from './time-interval.ts';
 
 /** Checking a time zone is slow, and each alert of a rule asks. */
 const parsed = new Map<string, Hours | null>();

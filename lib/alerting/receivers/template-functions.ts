@@ -6,9 +6,9 @@ import { formatTime } from '#lib/alerting/rules/template/time-format.ts';
 import { parseGoDuration, parseTime } from '#lib/alerting/rules/template/time-parse.ts';
 import { durationValue, valueText } from '#lib/alerting/rules/template/value.ts';
 import type { ListValue, MapValue, Value } from '#lib/alerting/rules/template/value.ts';
+import { utcOffsetMinutes } from '#lib/model/local-time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { utcOffsetMinutes } from '../notify/time-interval.ts';
 import { itemsOf, texts } from './template-data.ts';
 import { toJson } from './template-json.ts';
 

@@ -10,7 +10,12 @@ import { embedContent, hasValidToken } from './token.ts';
 type RequestHeaders = Pick<Headers, 'get'>;
 
 /** Why a panel isn't shown: the name of its message. */
-export type EmbedRefusal = 'invalid-token' | 'refused' | 'unsigned-accounts' | 'unsigned';
+export type EmbedRefusal =
+  | 'invalid-token'
+  | 'refused'
+  | 'unsigned-accounts'
+  | 'unsigned-dashboard'
+  | 'unsigned';
 
 /** Whether an embed URL has no token. A wrong token never counts as none. */
 export const isUnsigned = (query: URLSearchParams): boolean => (query.get('token') ?? '') === '';
@@ -53,6 +58,8 @@ export const pageRefusal = (
 ): EmbedRefusal | null => {
   if (!isUnsigned(query)) return hasValidToken(engine.embeds, panel, query) ? null : 'invalid-token';
   if (engine.accounts.settings().isRequired) return 'unsigned-accounts';
+  // It may show logs, and its variables become part of its queries.
+  if (panel === 'dashboard') return 'unsigned-dashboard';
   const { allowedOrigins, allowUnsigned } = engine.config();
   // A reverse proxy may publish `/embed/` only for the signed link of a status page.
   return allowedOrigins.length > 0 || allowUnsigned || isFromThisMachine(headers) ? null : 'unsigned';

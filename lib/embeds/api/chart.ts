@@ -34,11 +34,11 @@ const declaredUnits = new LRUCache<'all', readonly (readonly [metric: string, un
 });
 
 /** The units of the metric families that an expression names. */
-const unitsIn = async (query: string): Promise<Record<string, string>> =>
+export const unitsIn = async (query: string): Promise<Record<string, string>> =>
   Object.fromEntries((await declaredUnits.fetch('all'))?.filter(([metric]) => query.includes(metric)) ?? []);
 
 /** Readers of an embed learn the name of a store that fails, but not its address. */
-const problemFor = ({ store, message }: QueryRejection, lang: EmbedOptions['lang']): Error =>
+export const problemFor = ({ store, message }: QueryRejection, lang: EmbedOptions['lang']): Error =>
   store === undefined
     ? embedProblem('bad-request', 'bad-query', { error: message }, lang, 'query')
     : embedProblem('unavailable', 'store-failed', { store }, lang, 'query');

@@ -1,5 +1,7 @@
 import 'server-only';
 
+import { embedPanelOf, isClusterKind } from '#lib/dashboards/dashboard.ts';
+import { fillText } from '#lib/dashboards/variables.ts';
 import { countAnonymous } from '#lib/http/anonymous-rates.ts';
 import { withFormerFields } from '#lib/http/former-fields.ts';
 import type { RequestOutline } from '#lib/http/request.ts';
@@ -8,14 +10,18 @@ import type { SharedBody } from '#lib/http/shared-body.ts';
 import { Problem, problemOf } from '#lib/http/problem.ts';
 import { langOf, queryOf } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { fittedRange } from '#lib/model/fitted-range.ts';
 import { takesCluster } from '#lib/model/rights/panel-scope.ts';
 import { readStatus } from '#lib/status/read.ts';
 
 import { dataRefusal, pageRefusal } from './access.ts';
 import type { EmbedRefusal } from './access.ts';
 import { briefOverview } from './brief.ts';
+import { rowOf } from './cluster-row.ts';
+import { findTile, readTile } from './dashboard/dashboard.ts';
 import { embedOptions, embedProblem } from './options.ts';
-import { READERS, rowOf } from './panels.ts';
+import type { EmbedOptions } from './options.ts';
+import { READERS } from './panels.ts';
 import { EMBED_PANELS, EmbedSchema } from './schema.ts';
 import type { EmbedDto, EmbedPanelName } from './schema.ts';
 import { live } from './services.ts';
@@ -40,19 +46,34 @@ const inLanguage = async <T>(lang: Lang, work: () => Promise<T>): Promise<T> => 
   }
 };
 
+/** The data of a panel, or of the tile of a dashboard that the options name. */
+const readPanel = async (panel: EmbedPanelName, options: EmbedOptions): Promise<EmbedDto> => {
+  if (panel === 'dashboard' && options.tile !== null) {
+    const tile = await findTile(options);
+    const { kind, cluster = '' } = tile.panel;
+    if (!isClusterKind(kind)) return readTile(tile, options);
+    return readPanel(embedPanelOf(kind), { ...options, cluster: fillText(cluster, tile.choices) || null });
+  }
+  const data = await READERS[panel](options);
+  return options.cluster !== null && takesCluster(panel)
+    ? { ...data, scope: (await rowOf(options)).name }
+    : data;
+};
+
 /** Loads the data of a panel for our own pages. Throws a problem in the user's language. */
 export const readEmbed = (panel: string, query: URLSearchParams, lang: Lang): Promise<EmbedDto> =>
   inLanguage(lang, async () => {
     if (isPanel(panel)) {
       const options = embedOptions(query, lang);
-      const [data, { monitor }] = await Promise.all([READERS[panel](options), readStatus(options)]);
-      const isLimited = options.cluster !== null && takesCluster(panel);
-      const shown = data.panel === 'overview' && isBrief(query) ? briefOverview(data, lang) : data;
-      const framed = {
-        ...shown,
-        isolated: monitor.isolated,
-        scope: isLimited ? (await rowOf(options)).name : null,
-      };
+      const { monitor, recordedSince } = await readStatus(options);
+      const recordedMs =
+        recordedSince === null ? Infinity : (options.at ?? Date.now()) - Date.parse(recordedSince);
+      const rangeMs = query.get('range')
+        ? options.rangeMs
+        : fittedRange(recordedMs, panel === 'chart' || panel === 'dashboard');
+      const data = await readPanel(panel, { ...options, rangeMs });
+      const shown = data.panel === 'overview' && isBrief(query) ? briefOverview(data) : data;
+      const framed = { ...shown, isolated: monitor.isolated };
       return { ...framed, titles: titlesOfPanel(framed, live().naming().titles) };
     }
     const known = EMBED_PANELS.join(', ');
@@ -96,8 +117,14 @@ export const readEmbedFor = (request: RequestOutline, panel: string): Promise<Sh
   return inLanguage(lang, () => {
     refuse(dataRefusal(live(), panel, query, request), lang);
     // An invalid option fails here, so that its error isn't kept for other readers.
-    const { title, unit } = embedOptions(query, lang);
-    const key = [embedContent(panel, query), lang, isBrief(query), panel === 'chart' && [title, unit]];
+    const { title, unit, tile } = embedOptions(query, lang);
+    const key = [
+      embedContent(panel, query),
+      lang,
+      isBrief(query),
+      panel === 'chart' && [title, unit],
+      panel === 'dashboard' && tile,
+    ];
     const write = async (): Promise<string> => {
       const data = await readEmbed(panel, query, lang);
       return JSON.stringify(isBrief(query) ? data : withFormerFields(EmbedSchema, data));

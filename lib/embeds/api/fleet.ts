@@ -1,17 +1,15 @@
 import 'server-only';
 
-import { promptOr } from '#lib/http/prompt.ts';
-import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import { columnKinds, columnsOf, tellingKind } from '#lib/model/clusters/fleet-grid.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
-import { readClusters, readNodes } from '#lib/status/read.ts';
+import { MEMBER_MARKS, shownState } from '#lib/model/clusters/shown.ts';
+import { readNodes } from '#lib/status/read.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 
-import { briefCluster, headlineOf, MAX_CLUSTERS } from './brief.ts';
+import { briefCluster, MAX_CLUSTERS } from './brief.ts';
+import { readAllClusters } from './headline.ts';
 import { frameOf } from './options.ts';
 import type { EmbedOptions } from './options.ts';
-import { MEMBER_MARKS } from './schema.ts';
 import type { EmbedOf } from './schema.ts';
 
 const MAX_COLUMNS = 5;
@@ -25,14 +23,9 @@ const markOf = (node: NodeRowDto, { leader, summary }: ClusterRowDto): (typeof M
 
 /** The fleet map: how many members of each cluster are in which state, by zone, rack or host. */
 export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>> => {
-  const when = { lang: options.lang, at: options.at };
-  const [{ at, clusters }, { nodes: all }, open] = await Promise.all([
-    readClusters(when),
-    readNodes({ ...when, limit: Infinity }),
-    promptOr(
-      readIncidents({ ...when, state: ['open'], q: null, cursor: null, cluster: null, limit: 20 }),
-      null,
-    ),
+  const [{ at, clusters, headline }, { nodes: all }] = await Promise.all([
+    readAllClusters(options),
+    readNodes({ lang: options.lang, at: options.at, limit: Infinity }),
   ]);
   const shown = clusters.slice(0, MAX_CLUSTERS);
   const members = new Map(shown.map(({ id }): [string, NodeRowDto[]] => [id, []]));
@@ -46,7 +39,7 @@ export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>
   return {
     panel: 'fleet',
     ...frameOf(options, at),
-    headline: headlineOf(clusters, options.lang, open?.incidents),
+    headline,
     total: clusters.length,
     columns,
     rows: shown.map((cluster) => {

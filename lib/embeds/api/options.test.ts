@@ -20,23 +20,41 @@ test('uses defaults for missing parameters', () => {
     at: null,
     rangeMs: 6 * 3_600_000,
     refreshMs: 10_000,
+    dashboard: null,
+    variables: null,
+    tile: null,
+    timeZone: undefined,
+    isTransparent: false,
+    hasHeader: true,
   });
   assert.equal(embedTheme(new URLSearchParams('theme=night')), 'light');
   assert.equal(embedTheme(new URLSearchParams('theme=auto')), 'auto');
 });
 
 test('reads every parameter', () => {
-  assert.deepEqual(read('cluster=kv&node=kv-1&query=up&range=1h30m&refresh=5s&at=2026-01-31T12:00:00Z'), {
-    lang: 'en',
-    cluster: 'kv',
-    node: 'kv-1',
-    query: 'up',
-    title: null,
-    unit: null,
-    at: Date.UTC(2026, 0, 31, 12),
-    rangeMs: 5_400_000,
-    refreshMs: 5000,
-  });
+  assert.deepEqual(
+    read(
+      'cluster=kv&node=kv-1&query=up&range=1h30m&refresh=5s&at=2026-01-31T12:00:00Z' +
+        '&dashboard=d&variables=var-a%3Db&tile=1&tz=utc&background=transparent&header=none',
+    ),
+    {
+      lang: 'en',
+      cluster: 'kv',
+      node: 'kv-1',
+      query: 'up',
+      title: null,
+      unit: null,
+      at: Date.UTC(2026, 0, 31, 12),
+      rangeMs: 5_400_000,
+      refreshMs: 5000,
+      dashboard: 'd',
+      variables: 'var-a=b',
+      tile: '1',
+      timeZone: 'UTC',
+      isTransparent: true,
+      hasHeader: false,
+    },
+  );
 });
 
 test('names the invalid parameter, its value and the accepted format in one sentence', () => {
@@ -44,6 +62,8 @@ test('names the invalid parameter, its value and the accepted format in one sent
     ['range=0', 'range', 'range=“0” isn’t valid. Use 1m … 31d.'],
     ['range=400d', 'range', 'range=“400d” isn’t valid. Use 1m … 31d.'],
     ['refresh=4s', 'refresh', 'refresh=“4s” isn’t valid. Use 5s … 1d.'],
+    ['tz=Mars', 'tz', 'tz=“Mars” isn’t valid. Use UTC, Europe/Berlin, Asia/Shanghai.'],
+    ['header=0', 'header', 'header=“0” isn’t valid. Use header=none.'],
     ['at=noon', 'at', 'at=“noon” isn’t valid. Use 2026-01-31T12:00:00Z.'],
   ] as const)
     assert.throws(

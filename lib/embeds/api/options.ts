@@ -4,6 +4,8 @@ import { AT } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import { USUAL_RANGE_MS } from '#lib/model/fitted-range.ts';
+import { isTimeZone } from '#lib/model/local-time.ts';
 import { UNITS } from '#lib/model/series/unit.ts';
 import type { Unit } from '#lib/model/series/unit.ts';
 import { parseDuration } from '#lib/model/time.ts';
@@ -21,18 +23,26 @@ export interface EmbedOptions {
   readonly title: string | null;
   /** Of a chart; null: that of its metrics. */
   readonly unit: Unit | null;
+  readonly dashboard: string | null;
+  /** What is chosen for its variables, as the query of a URL. */
+  readonly variables: string | null;
+  /** The key of one of its panels. */
+  readonly tile: string | null;
   /** A past time; null: now. */
   readonly at: Ms | null;
   readonly rangeMs: Ms;
   /** How often the panel refreshes. */
   readonly refreshMs: Ms;
+  /** Undefined: the visitor's, and in an image the server's. */
+  readonly timeZone: string | undefined;
+  readonly isTransparent: boolean;
+  readonly hasHeader: boolean;
 }
 
 const EMBED_THEMES = ['light', 'dark', 'auto'] as const;
 export type EmbedTheme = (typeof EMBED_THEMES)[number];
 
 const MAX_TITLE = 200;
-const RANGE_MS = 6 * 3_600_000;
 const MIN_RANGE_MS = 60_000;
 const MAX_RANGE_MS = 31 * 86_400_000;
 const REFRESH_MS = 10_000;
@@ -101,17 +111,37 @@ const unitOf = (query: URLSearchParams, lang: Lang): Unit | null => {
   return unit;
 };
 
+const timeZoneOf = (query: URLSearchParams, lang: Lang): string | undefined => {
+  const text = named(query, 'tz');
+  if (text === null || text === 'browser') return undefined;
+  if (!isTimeZone(text)) throw badOption(lang, 'tz', text, 'UTC, Europe/Berlin, Asia/Shanghai');
+  return new Intl.DateTimeFormat('en', { timeZone: text }).resolvedOptions().timeZone;
+};
+
+/** Whether an option has its only value. */
+const isSet = (query: URLSearchParams, lang: Lang, field: string, value: string): boolean => {
+  const text = named(query, field);
+  if (text !== null && text !== value) throw badOption(lang, field, text, `${field}=${value}`);
+  return text !== null;
+};
+
 /** Parses the options in an embed URL. Throws a problem in the user's language. */
 export const embedOptions = (query: URLSearchParams, lang: Lang): EmbedOptions => ({
   lang,
   cluster: named(query, 'cluster'),
   node: named(query, 'node'),
   query: named(query, 'query'),
+  dashboard: named(query, 'dashboard'),
+  variables: named(query, 'variables'),
+  tile: named(query, 'tile'),
   title: titleOf(query, lang),
   unit: unitOf(query, lang),
   at: instantOf(query, lang),
-  rangeMs: durationOf(query, lang, 'range', RANGE_MS, [MIN_RANGE_MS, MAX_RANGE_MS], '1m … 31d'),
+  rangeMs: durationOf(query, lang, 'range', USUAL_RANGE_MS, [MIN_RANGE_MS, MAX_RANGE_MS], '1m … 31d'),
   refreshMs: durationOf(query, lang, 'refresh', REFRESH_MS, [MIN_REFRESH_MS, MAX_REFRESH_MS], '5s … 1d'),
+  timeZone: timeZoneOf(query, lang),
+  isTransparent: isSet(query, lang, 'background', 'transparent'),
+  hasHeader: !isSet(query, lang, 'header', 'none'),
 });
 
 const WIDTH = { least: 280, standard: 640, most: 1200 };

@@ -1,30 +1,35 @@
 import 'server-only';
 
-import { readAlerts } from '#lib/alerting/api/alerts.ts';
-import { hasFinding } from '#lib/consensus/findings/lookup.ts';
-import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import { uptimeOf } from '#lib/model/clusters/uptime.ts';
 import { iso } from '#lib/http/dto.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
-import { isPlanned } from '#lib/model/clusters/shown.ts';
+import { isVariant } from '#lib/model/event-variant.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { readCluster, readClusters, readNode, readNodes, readTimeline } from '#lib/status/read.ts';
 import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
+import { availabilityHeadline, maintenanceOf } from '#lib/status/summaries/availability.ts';
+import { consensusHeadline } from '#lib/status/summaries/consensus.ts';
+import { plainHeadline } from '#lib/status/summaries/headline.ts';
+import { nodeHeadline, nodesTitle } from '#lib/status/summaries/node.ts';
+import { servicesHeadline } from '#lib/status/summaries/services.ts';
 
+import { readAlertTimeline, readCurrentAlerts } from './alerts.ts';
 import { readChart } from './chart.ts';
+import { rowOf } from './cluster-row.ts';
+import { readDashboard } from './dashboard/dashboard.ts';
 import { readFleet } from './fleet.ts';
+import { headlineDto, incidentsFor, readAllClusters, servicesFor, translatorOf } from './headline.ts';
 import { embedProblem, frameOf } from './options.ts';
 import type { EmbedOptions } from './options.ts';
 import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema.ts';
 import { live } from './services.ts';
-import { readAlertTimeline } from './timeline.ts';
 
 const MAX_NODES = 12;
 const MAX_SERVICES = 60;
-const MAX_ALERTS = 20;
+const MAX_ELECTIONS = 1000;
 const MAX_OUTAGES = 10;
 const MAX_INCIDENTS = 20;
 const PHI_BUCKETS = 300;
@@ -67,36 +72,27 @@ const withStrips = (clusters: readonly ClusterRowDto[], lanes: Lanes): ClusterRo
     summary: { ...cluster.summary, strip: stripOf(cluster, lanes) },
   }));
 
-/** The cluster named in the URL. The name is optional if there is only one cluster. */
-export const rowOf = async (options: EmbedOptions): Promise<ClusterRowDto> => {
-  const { clusters } = await readClusters(readOptions(options));
-  const id = options.cluster ?? (clusters.length === 1 ? clusters[0]?.id : undefined);
-  if (id === undefined) throw embedProblem('bad-request', 'name-cluster', {}, options.lang, 'cluster');
-  const row = clusters.find((cluster) => cluster.id === id);
-  if (row === undefined)
-    throw embedProblem('not-found', 'unknown-cluster', { name: id }, options.lang, 'cluster');
-  return row;
-};
-
 const clusterOf = async (options: EmbedOptions): Promise<ClusterId> => (await rowOf(options)).id;
 
+const healthyOfAll = (clusters: readonly ClusterRowDto[]): EmbedOf<'overview'>['kinds']['checks'] => ({
+  healthy: clusters.filter(({ verdict }) => verdict.level === 'healthy').length,
+  total: clusters.length,
+});
+
 const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>> => {
-  const [{ at, clusters }, { counts }] = await Promise.all([
-    readClusters(readOptions(options)),
+  const [{ at, clusters, kinds, headline }, { counts }] = await Promise.all([
+    readAllClusters(options),
     readNodes({ ...readOptions(options), limit: 1 }),
   ]);
   const lanes = await lanesBefore(options, at, 'level', null);
-  return { panel: 'overview', ...frameOf(options, at), counts, clusters: withStrips(clusters, lanes) };
-};
-
-/** Whether some of a cluster's nodes are in maintenance, or all; nothing if something has failed besides. */
-export const maintenanceOf = (
-  { verdict, summary }: ClusterRowDto,
-  level: Level,
-): { maintenance?: 'partial' | 'down' } => {
-  if (summary.nodes.maintenance === 0 || level === 'unknown' || (level !== 'healthy' && !isPlanned(verdict)))
-    return {};
-  return { maintenance: hasFinding(verdict, 'all-in-maintenance') ? 'down' : 'partial' };
+  return {
+    panel: 'overview',
+    ...frameOf(options, at),
+    headline,
+    kinds: { clusters: healthyOfAll(kinds.clusters), checks: healthyOfAll(kinds.checks) },
+    counts,
+    clusters: withStrips(clusters, lanes),
+  };
 };
 
 /** What users of the clusters may know: no names of nodes, no causes. */
@@ -106,35 +102,32 @@ const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => 
       ? await readClusters(readOptions(options))
       : await rowOf(options).then((row) => ({ at: row.at, clusters: [row] }));
   const lanes = await lanesBefore(options, at, 'level', options.cluster);
-  return {
-    panel: 'uptime',
-    ...frameOf(options, at),
-    clusters: clusters.map((cluster) => {
-      const strip = stripOf(cluster, lanes);
-      const { share, observedMs, outages } = uptimeOf(
-        (lanes.find(({ subject }) => subject === cluster.id)?.segments ?? []).map((segment) => ({
-          ...segment,
-          from: Date.parse(segment.from),
-          to: Date.parse(segment.to),
-        })),
-      );
-      const level = observedLevel(cluster.verdict.level, strip, at);
-      return {
-        id: cluster.id,
-        name: cluster.name,
-        level,
-        ...(level !== 'unknown' &&
-          effectOf(cluster.verdict) === 'stops-some-writes' && { isPartlyLost: true }),
-        ...maintenanceOf(cluster, level),
-        strip,
-        uptime: share,
-        observedMs,
-        outages: outages
-          .slice(0, MAX_OUTAGES)
-          .map((each) => ({ ...each, from: iso(each.from), to: iso(each.to) })),
-      };
-    }),
-  };
+  const rows = clusters.map((cluster): EmbedOf<'uptime'>['clusters'][number] => {
+    const strip = stripOf(cluster, lanes);
+    const { share, observedMs, outages } = uptimeOf(
+      (lanes.find(({ subject }) => subject === cluster.id)?.segments ?? []).map((segment) => ({
+        ...segment,
+        from: Date.parse(segment.from),
+        to: Date.parse(segment.to),
+      })),
+    );
+    const level = observedLevel(cluster.verdict.level, strip, at);
+    return {
+      id: cluster.id,
+      name: cluster.name,
+      level,
+      ...(level !== 'unknown' && effectOf(cluster.verdict) === 'stops-some-writes' && { isPartlyLost: true }),
+      ...maintenanceOf(cluster, level),
+      strip,
+      uptime: share,
+      observedMs,
+      outages: outages
+        .slice(0, MAX_OUTAGES)
+        .map((each) => ({ ...each, from: iso(each.from), to: iso(each.to) })),
+    };
+  });
+  const headline = headlineDto(availabilityHeadline(rows, translatorOf(options)), options);
+  return { panel: 'uptime', ...frameOf(options, at), headline, clusters: rows };
 };
 
 /** The incidents of the range that concern clusters. A panel of one cluster names no others. */
@@ -227,14 +220,28 @@ const readSuspicion = async (options: EmbedOptions): Promise<EmbedOf<'suspicion'
     ...frameOf(options, mostSuspect.at),
     counts: mostSuspect.counts,
   } as const;
-  if (options.node === null) return { ...common, nodes: mostSuspect.nodes, node: null };
+  if (options.node === null) {
+    const { counts, nodes } = mostSuspect;
+    const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+    const mark = (['down', 'suspect'] as const).find((state) => counts[state] > 0) ?? 'up';
+    const headline = headlineDto(plainHeadline(mark, nodesTitle(counts.up, total)), options);
+    return { ...common, headline, nodes, node: null };
+  }
   const row = mostSuspect.nodes.find((each) => each.id === options.node);
   if (row === undefined)
     throw embedProblem('not-found', 'unknown-node', { name: options.node }, options.lang, 'node');
   const node = await readNode(options.node, readOptions(options));
   const { suspicion, certainty } = node;
+  const { clusters } = await readClusters(readOptions(options));
   return {
     ...common,
+    headline: headlineDto(
+      nodeHeadline(
+        node,
+        clusters.filter(({ id }) => (cluster ?? id) === id),
+      ),
+      options,
+    ),
     nodes: [row],
     node: { suspicion, certainty, history: await phiHistory(node, options) },
   };
@@ -244,55 +251,27 @@ const readLeader = async (options: EmbedOptions): Promise<EmbedOf<'leader'>> => 
   const id = await clusterOf(options);
   const cluster = await readCluster(id, readOptions(options));
   const lanes = await lanesBefore(options, cluster.at, 'role', id);
-  return { panel: 'leader', ...frameOf(options, cluster.at), cluster, lanes };
-};
-
-const readAlertBands = async (options: EmbedOptions): Promise<EmbedOf<'alerts'>> => {
-  const cluster = options.cluster === null ? null : await clusterOf(options);
-  const { at, counts, alerts } = await readAlerts({
-    ...readOptions(options),
-    state: null,
-    cluster,
-    incident: null,
-    limit: MAX_ALERTS,
-    cursor: null,
-  });
-  const { resolved: _resolved, ...open } = counts;
-  const range = { from: Date.parse(at) - options.rangeMs, to: Date.parse(at) };
-  // Alerts about a member don't name its cluster, so lanes are matched by alert ID.
-  const { lanes, hasTooManyAlerts } = await readTimeline({
-    ...range,
-    cluster: null,
-    node: null,
-    kinds: ['alert'],
-  });
+  const to = Date.parse(cluster.at);
+  const elections = { from: to - options.rangeMs, to, kinds: ['leader.elected'], cluster: id, node: null };
+  const { events } = await live().history.readEvents(elections, MAX_ELECTIONS, null);
   return {
-    panel: 'alerts',
-    ...frameOf(options, at),
-    counts: open,
-    alerts: alerts.map(({ id, rule, labels, severity, state, since, value, limit }) => ({
-      id,
-      rule,
-      labels,
-      severity,
-      state,
-      since,
-      value,
-      limit,
-    })),
-    lanes: lanes.filter((lane) => alerts.some((alert) => alert.id === lane.subject)),
-    hasTooManyAlerts,
+    panel: 'leader',
+    ...frameOf(options, cluster.at),
+    headline: headlineDto(consensusHeadline(cluster), options),
+    cluster,
+    lanes,
+    leaderChanges: events.filter((event) => !isVariant(event, 'first-seen')).length,
   };
 };
 
 const readServices = async (options: EmbedOptions): Promise<EmbedOf<'services'>> => {
-  const all = { workload: null, node: null, only: null, q: null, rangeMs: null };
-  const { at, counts, workloads, calls } = await readInfrastructure({
-    ...all,
-    at: options.at,
-    limit: MAX_SERVICES,
-  });
-  return { panel: 'services', ...frameOf(options, at), counts, workloads, calls };
+  const [services, incidents] = await Promise.all([
+    servicesFor(options, MAX_SERVICES),
+    incidentsFor(options),
+  ]);
+  const { at, counts, workloads, calls } = services;
+  const headline = headlineDto(servicesHeadline(services, incidents, translatorOf(options)), options);
+  return { panel: 'services', ...frameOf(options, at), headline, counts, workloads, calls };
 };
 
 /** Reads the data of each panel. */
@@ -305,9 +284,10 @@ export const READERS: Readonly<Record<EmbedPanelName, (options: EmbedOptions) =>
   topology: readTopology,
   suspicion: readSuspicion,
   leader: readLeader,
-  alerts: readAlertBands,
+  alerts: readCurrentAlerts,
   chart: readChart,
   timeline: readAlertTimeline,
   fleet: readFleet,
   services: readServices,
+  dashboard: readDashboard,
 };

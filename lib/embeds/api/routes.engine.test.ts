@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
+import { z } from 'zod';
+
 import {
   answer,
   assertRejected,
@@ -52,8 +54,11 @@ const create = async (
 const readPanel = (data: string): Promise<EmbedDto> => read(EmbedSchema, `GET ${data}`);
 
 test('every panel can be embedded, and its snippet reads exactly what was chosen', async () => {
+  const { id: dashboard } = await read(z.object({ id: z.string() }), 'POST /api/dashboards', {
+    body: { name: 'x' },
+  });
   for (const panel of EMBED_PANELS) {
-    const { data } = await create(panel, OPTIONS[panel]);
+    const { data } = await create(panel, panel === 'dashboard' ? { dashboard } : OPTIONS[panel]);
     const shown = await readPanel(data);
     assert.deepEqual([shown.panel, shown.past], [panel, false]);
     const preview = await read(
@@ -69,6 +74,17 @@ test('every panel can be embedded, and its snippet reads exactly what was chosen
   });
   assert.deepEqual([chart.stepMs, chart.instants.length], [1000, 301]);
   assert.equal(chart.series[0]?.values.length, 301);
+});
+
+test('a new installation’s panels have a short range, and the leader that was found there is no change', async () => {
+  const shown = await readPanel((await create('leader', { cluster: 'kv' })).data);
+  assert.ok(shown.panel === 'leader' && shown.cluster.leader?.state === 'one');
+  assert.equal(shown.leaderChanges, 0);
+  assert.ok(shown.rangeMs < 3_600_000);
+  assert.equal(
+    (await readPanel((await create('leader', { cluster: 'kv', range: '6h' })).data)).rangeMs,
+    21_600_000,
+  );
 });
 
 test('a snippet of a cluster is also an image, which pages elsewhere may show', async () => {

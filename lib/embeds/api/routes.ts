@@ -37,13 +37,18 @@ const OPTIONS = {
   query: text('chart: a PromQL expression'),
   title: text('chart: its title; absent: the expression'),
   unit: text(`chart: ${UNITS.join(', ')}; absent: that of its metrics`),
-  range: text('how far back history goes, from 1m to 31d; absent: 6h'),
+  range: text('how far back history goes, from 1m to 31d; absent: 6h, or less while less is recorded'),
+  dashboard: text('dashboard: its id'),
+  variables: text('dashboard: what is chosen for its variables, as in `var-host=a&var-host=b`'),
+  tile: text('dashboard: the position of one of its panels, from 0, to get the data of that'),
 };
 
 const BRIEF = { brief: text('1: only what the panel draws; `overview` then answers as `brief-overview`') };
 
 const SIGNED = {
-  token: text('of the snippet; it is valid for one panel with its cluster, node, query, range and at'),
+  token: text(
+    'of the snippet; it is valid for one panel with its cluster, node, query, dashboard, variables, range and at',
+  ),
   ...OPTIONS,
 };
 
@@ -113,6 +118,9 @@ export const embedRoutes = [
     query: {
       ...SIGNED,
       theme: text('light or dark; absent: light'),
+      tz: text('a time zone, such as Asia/Shanghai; absent: the server’s'),
+      background: text('transparent: it has no background and no edge'),
+      header: text('none: it has no title'),
       width: text('in CSS pixels, from 280 to 1200; absent: 640. The image has twice as many pixels'),
     },
     answer: 'image/png',

@@ -5,6 +5,7 @@ import { instant, TextSchema } from '#lib/http/schema.ts';
 import { IncidentSchema } from '#lib/incidents/api/schema.ts';
 import { InfrastructureSchema } from '#lib/infrastructure/api/schema.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
+import { MEMBER_MARKS } from '#lib/model/clusters/shown.ts';
 import { UNITS } from '#lib/model/series/unit.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 import {
@@ -15,7 +16,10 @@ import {
   NodesSchema,
   TimelineSchema,
 } from '#lib/status/schema.ts';
+import { HEADLINE_MARKS } from '#lib/status/summaries/headline.ts';
 import { TitlesSchema } from '#lib/titles/api/schema.ts';
+
+import { DashboardSchema, TileSchema } from './dashboard/schema.ts';
 
 /** Schemas of embedded panels: `/embed/<panel>/data` and `/api/embeds…`. */
 
@@ -33,6 +37,7 @@ export const EMBED_PANELS = [
   'timeline',
   'fleet',
   'services',
+  'dashboard',
 ] as const;
 export type EmbedPanelName = (typeof EMBED_PANELS)[number];
 
@@ -81,43 +86,61 @@ const publicIncidents = {
   counts: z.object({ ongoing: z.number(), total: z.number() }),
 };
 
-/** What is said about all clusters. */
+/** What the panel's page says first. */
 const headline = z.object({
-  level: z.enum(LEVELS),
+  mark: z.enum(HEADLINE_MARKS),
   title: TextSchema,
   cause: z.array(TextSchema),
   /** The names that these sentences may contain. */
   names: z.array(z.string()),
+  /** The only cluster that they are about. */
+  within: z.string().optional(),
 });
+export type HeadlineDto = z.infer<typeof headline>;
+
+const healthyOfAll = z.object({ healthy: z.number(), total: z.number() });
+const allClusters = {
+  headline: headline.extend({
+    /** That of the worst cluster. */
+    level: z.enum(LEVELS),
+  }),
+};
+const kinds = z.object({ clusters: healthyOfAll, checks: healthyOfAll });
+
+const periods = z.array(z.object({ from: instant, to: instant, value: z.string() }));
+
+/** As on the page of alerts, three or more equal ones share a row. */
+const alertRows = z.array(
+  AlertSchema.pick({ id: true, rule: true, severity: true, state: true }).extend({
+    count: z.number(),
+    /** There are too many alerts to count them all. */
+    isCountCut: z.boolean(),
+    /** Null: they are resolved. */
+    since: instant.nullable(),
+    /** The place that all share, or else the first few of `count` nodes, clusters or other subjects. */
+    where: z.object({ place: z.string().nullable(), names: z.array(z.string()), count: z.number() }),
+    /** A value is `pending`, `suppressed`, or the severity with which they fired. */
+    periods,
+  }),
+);
 
 const briefCluster = ClusterRowSchema.pick({ id: true, name: true }).extend({
   level: z.enum(LEVELS),
   quorum: ClusterRowSchema.shape.quorum.unwrap().pick({ margin: true, voters: true }).nullable(),
 });
 
-/** How the fleet map marks members, worst first. */
-export const MEMBER_MARKS = [
-  'down',
-  'cut-off',
-  'suspect',
-  'recovering',
-  'degraded',
-  'unknown',
-  'maintenance',
-  'leader',
-  'up',
-] as const;
-
 /** `GET /embed/<panel>/data`: each panel gets only the data that it draws. */
 export const EmbedSchema = z.discriminatedUnion('panel', [
   z.object({
     panel: z.literal('overview'),
     ...frame,
+    ...allClusters,
+    kinds,
     counts: NodesSchema.shape.counts,
     clusters: z.array(ClusterRowSchema),
   }),
-  z.object({ panel: z.literal('status'), ...frame, clusters: availability, ...publicIncidents }),
-  z.object({ panel: z.literal('uptime'), ...frame, clusters: availability }),
+  z.object({ panel: z.literal('status'), ...frame, headline, clusters: availability, ...publicIncidents }),
+  z.object({ panel: z.literal('uptime'), ...frame, headline, clusters: availability }),
   z.object({ panel: z.literal('incidents'), ...frame, ...publicIncidents }),
   z.object({ panel: z.literal('cluster'), ...frame, cluster: ClusterRowSchema }),
   z.object({
@@ -129,6 +152,7 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
   z.object({
     panel: z.literal('suspicion'),
     ...frame,
+    headline,
     counts: NodesSchema.shape.counts,
     /** Most suspect first. */
     nodes: z.array(NodeRowSchema),
@@ -141,10 +165,22 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
       })
       .nullable(),
   }),
-  z.object({ panel: z.literal('leader'), ...frame, cluster: ClusterSchema, lanes }),
+  z.object({
+    panel: z.literal('leader'),
+    ...frame,
+    headline,
+    cluster: ClusterSchema,
+    lanes,
+    /** Elections in the range. A leader that Quorate only found is none. */
+    leaderChanges: z.number(),
+  }),
   z.object({
     panel: z.literal('alerts'),
     ...frame,
+    headline,
+    rows: alertRows,
+    /** How many alerts there are, also those that aren't listed. */
+    total: z.number(),
     counts: AlertsSchema.shape.counts.omit({ resolved: true }),
     /** There are no lanes, because the range has too many alerts. */
     hasTooManyAlerts: z.boolean(),
@@ -186,6 +222,10 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
   z.object({
     panel: z.literal('timeline'),
     ...frame,
+    headline,
+    rows: alertRows,
+    /** How many alerts were pending or fired in the range, also those that have no row. */
+    total: z.number(),
     /** Of all alerts that fired in the range, also those that aren't listed. */
     counts: z.object({ critical: z.number(), firing: z.number(), total: z.number() }),
     /** Nothing is listed or counted, because the range has too many alerts. */
@@ -194,14 +234,14 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     alerts: z.array(
       AlertSchema.pick({ id: true, rule: true, severity: true, state: true }).extend({
         subject: z.string(),
-        periods: z.array(z.object({ from: instant, to: instant, value: z.string() })),
+        periods,
       }),
     ),
   }),
   z.object({
     panel: z.literal('fleet'),
     ...frame,
-    headline,
+    ...allClusters,
     total: z.number(),
     /** Zones, racks or hosts. An empty name stands for all other places. */
     columns: z.array(z.object({ name: z.string(), isDown: z.boolean() })),
@@ -215,12 +255,16 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
   InfrastructureSchema.pick({ counts: true, workloads: true, calls: true }).extend({
     panel: z.literal('services'),
     ...frame,
+    headline,
   }),
+  DashboardSchema.extend(frame),
+  TileSchema.extend(frame),
   /** The panel `overview` with `brief=1`. */
   z.object({
     panel: z.literal('brief-overview'),
     ...frame,
-    headline,
+    ...allClusters,
+    kinds,
     counts: NodesSchema.shape.counts,
     total: z.number(),
     healthy: z.number(),
@@ -244,6 +288,10 @@ export const SnippetRequestSchema = z.strictObject({
   node: option,
   /** PromQL expression, for `chart`. */
   query: z.string().max(4000).nullish(),
+  /** The id of a dashboard, for the panel `dashboard`. */
+  dashboard: option,
+  /** What is chosen for its variables, as in its URL: `var-host=a&var-host=b`. */
+  variables: z.string().max(4000).nullish(),
   /** Of a `chart`. */
   title: option,
   unit: z.enum(UNITS).nullish(),
@@ -256,12 +304,16 @@ export const SnippetRequestSchema = z.strictObject({
   theme: z.enum(['light', 'dark', 'auto']).nullish(),
   /** Absent: the language of the visitor's browser. */
   lang: z.enum(['en', 'zh']).nullish(),
+  /** A time zone, such as `Asia/Shanghai`; absent: the visitor's. */
+  tz: option,
+  background: z.enum(['transparent']).nullish(),
+  header: z.enum(['none']).nullish(),
 });
 export type SnippetRequestDto = z.infer<typeof SnippetRequestSchema>;
 
 export const NewSnippetSchema = z.object({
   id: z.string(),
-  /** Path and query of the panel's page, including its token. `theme`, `lang` and `refresh` may be changed. */
+  /** Path and query of the panel's page, including its token. The parameters of its look may be changed. */
   path: z.string(),
 });
 export type NewSnippetDto = z.infer<typeof NewSnippetSchema>;
@@ -275,6 +327,8 @@ export const SnippetsSchema = z.object({
       cluster: z.string().nullable(),
       node: z.string().nullable(),
       query: z.string().nullable(),
+      dashboard: z.string().optional(),
+      variables: z.string().optional(),
       range: z.string().nullable(),
       at: z.string().nullable(),
       createdAt: instant,

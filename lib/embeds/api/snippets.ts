@@ -21,6 +21,9 @@ export const createSnippet = async (request: SnippetRequestDto, lang: Lang): Pro
   for (const name of ['title', 'unit'])
     if (panel !== 'chart' && query.has(name))
       throw new Problem('bad-request', `${name}: only the panel chart has one`, name);
+  for (const name of ['dashboard', 'variables'])
+    if (panel !== 'dashboard' && query.has(name))
+      throw new Problem('bad-request', `${name}: only the panel dashboard takes it`, name);
   await inTime(readEmbed(panel, query, lang));
   const expiresAt = days == null ? null : Date.now() + days * DAY_MS;
   const { embed, token } = await live().embeds.create(embedContent(panel, query), expiresAt);

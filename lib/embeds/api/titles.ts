@@ -11,8 +11,8 @@ const textsIn = (value: unknown): string[] => {
 
 /** The titles of what a panel names anyway. Its readers must not learn what else there is. */
 export const titlesOfPanel = (data: EmbedDto, all: Titles): Titles => {
-  // A chart's labels are the user's own, and services have no titles.
-  const texts = data.panel === 'chart' || data.panel === 'services' ? [] : textsIn(data);
+  // The labels of queries are the user's own, and services have no titles.
+  const texts = ['chart', 'dashboard', 'tile', 'services'].includes(data.panel) ? [] : textsIn(data);
   const ids = new Set([...new Set(texts)].flatMap(partsOfList).map((id) => id.replace(/^host /, '')));
   const named = (kind: keyof Titles): Record<string, string> =>
     Object.fromEntries(

@@ -1,8 +1,8 @@
 import type { EmbedContent, Embeds } from '../embeds.ts';
 
 /**
- * The signed part of an embed URL. Theme, language and refresh interval only change the look, so the author of the
- * embedding page may edit them.
+ * The signed part of an embed URL. The other parameters only change the look, so the author of the embedding page may
+ * edit them.
  */
 export const embedContent = (panel: string, query: URLSearchParams): EmbedContent => {
   const textOf = (name: string): string | null => query.get(name) || null;
@@ -13,6 +13,10 @@ export const embedContent = (panel: string, query: URLSearchParams): EmbedConten
     query: textOf('query'),
     at: textOf('at'),
     range: textOf('range'),
+    ...(panel === 'dashboard' && {
+      dashboard: textOf('dashboard') ?? '',
+      variables: textOf('variables') ?? '',
+    }),
   };
 };
 

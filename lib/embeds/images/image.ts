@@ -8,7 +8,7 @@ import { iso } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { embedProblem, embedTheme, imageWidth } from '../api/options.ts';
+import { embedOptions, embedProblem, embedTheme, imageWidth } from '../api/options.ts';
 import { embedContent } from '../api/token.ts';
 import { readSignedEmbed, requireToken } from '../api/embed.ts';
 
@@ -43,7 +43,12 @@ const inTurn = (draw: () => Promise<Buffer>): Promise<Buffer> => {
  */
 export const readImage = async (panel: string, query: URLSearchParams, wanted: Lang): Promise<Response> => {
   requireToken(panel, query, wanted); // also for an image that is kept
+  if (panel === 'dashboard') throw embedProblem('bad-request', 'image.dashboard', {}, wanted, 'panel');
+  const { timeZone, isTransparent, hasHeader } = embedOptions(query, wanted);
   const look = {
+    timeZone,
+    isTransparent,
+    hasHeader,
     width: imageWidth(query, wanted),
     theme: embedTheme(query) === 'dark' ? 'dark' : 'light',
   } as const;

@@ -7,10 +7,11 @@ import { renderAsync } from '@resvg/resvg-js';
 import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 
-import { imageSections, zonedText } from './sections.ts';
+import { imageSections } from './sections.ts';
 import { CJK, drawSvg } from './svg.ts';
 import type { Canvas } from './svg.ts';
 import type { EmbedDto } from '../api/schema.ts';
+import { zonedText } from './zoned-text.ts';
 
 /** Image pixels per CSS pixel, for sharp text on dense screens. */
 const SCALE = 2;
@@ -46,17 +47,17 @@ export const drawableLang = async (wanted: Lang): Promise<Lang> =>
 export const drawPng = (
   data: EmbedDto,
   lang: Lang,
-  look: Pick<Canvas, 'width' | 'theme'>,
+  look: Omit<Canvas, 'from' | 'to' | 'footer'>,
   drawnAt: string,
 ): Promise<Buffer> => {
   const { at, past, rangeMs } = data;
   const texts = [
-    ...(past ? [{ code: 'embed.at', params: { day: zonedText(at, 'second') } }] : []),
+    ...(past ? [{ code: 'embed.at', params: { day: zonedText(at, 'second', look.timeZone) } }] : []),
     { code: past ? 'embed.range-past' : 'embed.range', params: { rangeMs } },
-    { code: 'embed.image.drawn', params: { time: zonedText(drawnAt, 'second') } },
+    { code: 'embed.image.drawn', params: { time: zonedText(drawnAt, 'second', look.timeZone) } },
   ].map((text) => renderText(text, lang));
   const footer = look.width < (past ? 640 : 360) ? texts : [texts.join(' · ')];
   const to = Date.parse(at);
-  const svg = drawSvg(imageSections(data, lang), { ...look, from: to - rangeMs, to, footer });
+  const svg = drawSvg(imageSections(data, lang, look.timeZone), { ...look, from: to - rangeMs, to, footer });
   return rasterize(svg, CJK.test(svg));
 };

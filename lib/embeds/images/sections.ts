@@ -1,39 +1,32 @@
-import { currentTitles } from '#lib/http/dto.ts';
-import type { TextDto } from '#lib/http/schema.ts';
+import { briefOverview } from '#lib/embeds/api/brief.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { partsOfList } from '#lib/messages/named.ts';
-import { renderText } from '#lib/messages/render.ts';
+import { translatorIn } from '#lib/messages/render.ts';
+import type { Translate } from '#lib/messages/translator.ts';
 import { visible } from '#lib/messages/visible.ts';
-import { subjectOf } from '#lib/model/alerts/subject.ts';
-import { availabilityNews, withOutages } from '#lib/model/clusters/availability.ts';
-import { memberName } from '#lib/model/clusters/member-name.ts';
-import type { Level } from '#lib/model/clusters/node.ts';
-import { shownState, verdictRank } from '#lib/model/clusters/shown.ts';
-import type { ShownState } from '#lib/model/clusters/shown.ts';
+import { withOutages } from '#lib/model/clusters/availability.ts';
+import { namesWithin } from '#lib/model/clusters/member-name.ts';
+import { shownState } from '#lib/model/clusters/shown.ts';
+import type { Band, Tone } from '#lib/model/state-shapes.ts';
+import { alertMark, bandOf, levelBands, shapeOf } from '#lib/model/state-shapes.ts';
+import type { Text } from '#lib/model/text.ts';
 import { namesBy } from '#lib/model/titles.ts';
+import type { NameOf } from '#lib/model/titles.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { alertRowName, shortWhere } from '#lib/status/summaries/alert-rows.ts';
 
 import { embedProblem } from '../api/options.ts';
 import { observedLevel } from '../api/panels.ts';
-import type { EmbedDto, EmbedOf } from '../api/schema.ts';
+import type { EmbedDto, EmbedOf, HeadlineDto } from '../api/schema.ts';
+import { zonedText } from './zoned-text.ts';
 
 /** What the image of a panel shows, without its layout. */
-
-/** The color of a mark. `strong` and `faint` aren't states: they are the roles of members. */
-export type Tone = 'ok' | 'suspect' | 'down' | 'unknown' | 'maintenance' | 'strong' | 'faint';
-
-/** A part of the panel's range. Healthy is thin, problems are tall. */
-export interface Band {
-  readonly from: string;
-  readonly to: string;
-  readonly tone: Tone;
-  /** From 0 to 1. */
-  readonly height: number;
-}
 
 export interface Row {
   readonly tone: Tone;
   readonly name: string;
+  /** What it is about, where the history leaves room. */
+  readonly note?: { readonly name: string; readonly suffix: string };
   /** Its history, or a text. */
   readonly middle: readonly Band[] | string;
   readonly value: string;
@@ -56,87 +49,63 @@ export interface Section {
 
 const MAX_ROWS = 24;
 
-const LEVELS: Readonly<Record<Level, Pick<Band, 'tone' | 'height'>>> = {
-  healthy: { tone: 'ok', height: 0.17 },
-  unknown: { tone: 'unknown', height: 0.17 },
-  degraded: { tone: 'suspect', height: 0.45 },
-  'at-risk': { tone: 'suspect', height: 0.7 },
-  lost: { tone: 'down', height: 1 },
-};
-
-const stateTone = (state: ShownState): Tone =>
-  state === 'up' ? 'ok' : state === 'recovering' ? 'unknown' : state === 'degraded' ? 'suspect' : state;
-const severityTone = (severity: string): Tone => (severity === 'critical' ? 'down' : 'suspect');
-const levelBands = (strip: ClusterRowDto['summary']['strip']): Band[] =>
-  strip.map(({ from, to, level }) => ({ from, to, ...LEVELS[level] }));
+const toneOf = (state: string): Tone => shapeOf(state).tone;
 const phiText = (phi: number | null): string => (phi === null ? '?' : phi >= 99 ? '> 99' : phi.toFixed(1));
 
-/**
- * A time as in `2026-01-31 20:00 GMT+8`. An image doesn't know its reader's time zone, so it has the server's, like the
- * times in its sentences.
- */
-export const zonedText = (at: string, precision: 'minute' | 'second'): string =>
-  new Date(at).toLocaleString('sv-SE', {
-    year: 'numeric',
-    month: '2-digit',
-    day: '2-digit',
-    hour: '2-digit',
-    minute: '2-digit',
-    ...(precision === 'second' ? { second: '2-digit' } : {}),
-    timeZoneName: 'shortOffset',
-  });
+/** How the sections of one image write their texts. */
+interface Writer {
+  (code: string, params?: Text['params'], nameOf?: NameOf): string;
+  /** A time, to the minute. */
+  readonly time: (at: string) => string;
+  readonly nameOf: NameOf;
+}
 
-type Translate = (code: string, params?: TextDto['params']) => string;
-
-const uptimeSection = ({ clusters, at }: EmbedOf<'uptime' | 'status'>, t: Translate): Section => {
-  const news = availabilityNews(clusters);
-  const names = news?.names ?? [];
+/** What the panel's page says first. */
+const said = ({ mark, title, cause, names, within }: HeadlineDto, t: Writer): Omit<Section, 'title'> => {
+  const nameOf = within === undefined ? t.nameOf : namesWithin(t.nameOf, within, names);
   return {
-    title: t('embed.panel.uptime'),
-    tone: clusters.length === 0 ? 'unknown' : (news?.mark ?? 'ok'),
-    sentence:
-      clusters.length === 0
-        ? t('ui.no-data')
-        : t(`embed.uptime.${news?.kind ?? 'all'}`, {
-            names: names.join(', '),
-            count: names.length || clusters.length,
-          }),
-    rows: [
-      ...clusters.map(({ name, level, isPartlyLost, maintenance, strip, outages, uptime }): Row => ({
-        tone: maintenance === undefined ? LEVELS[isPartlyLost ? 'lost' : level].tone : 'maintenance',
-        name,
-        middle: levelBands(withOutages(strip, outages)),
-        // Rounded down, so that 100 % means that there was no outage.
-        value:
-          uptime === null ? '?' : t('embed.uptime.share', { percent: Math.floor(uptime * 10_000) / 100 }),
-      })),
-      ...clusters.flatMap(({ name, outages }) =>
-        outages.map(({ from, to, isPartial }): Row => ({
-          tone: 'down',
-          name,
-          middle: zonedText(from, 'minute'),
-          value:
-            to === at
-              ? t('embed.uptime.ongoing')
-              : t(isPartial ? 'embed.uptime.lasted-partly' : 'embed.uptime.lasted', {
-                  spanMs: Date.parse(to) - Date.parse(from),
-                }),
-        })),
-      ),
-    ],
+    tone: toneOf(mark === 'cut-off' ? 'down' : mark),
+    sentence: [title, ...cause].map(({ code, params }) => t(code, params, nameOf)).join(' '),
   };
 };
 
-const moreOf = (count: number, t: Translate): string[] => (count > 0 ? [t('embed.more', { count })] : []);
+const uptimeSection = ({ headline, clusters, at }: EmbedOf<'uptime' | 'status'>, t: Writer): Section => ({
+  title: t('embed.panel.uptime'),
+  ...said(headline, t),
+  rows: [
+    ...clusters.map(({ name, level, isPartlyLost, maintenance, strip, outages, uptime }): Row => ({
+      tone: maintenance === undefined ? toneOf(isPartlyLost ? 'lost' : level) : 'maintenance',
+      name,
+      middle: levelBands(withOutages(strip, outages)),
+      // Rounded down, so that 100 % means that there was no outage.
+      value: uptime === null ? '?' : t('embed.uptime.share', { percent: Math.floor(uptime * 10_000) / 100 }),
+    })),
+    ...clusters.flatMap(({ name, outages }) =>
+      outages.map(({ from, to, isPartial }): Row => ({
+        tone: 'down',
+        name,
+        middle: t.time(from),
+        value:
+          to === at
+            ? t('embed.uptime.ongoing')
+            : t(isPartial ? 'embed.uptime.lasted-partly' : 'embed.uptime.lasted', {
+                spanMs: Date.parse(to) - Date.parse(from),
+              }),
+      })),
+    ),
+  ],
+});
+
+const moreOf = (count: number, t: Writer): string[] => (count > 0 ? [t('embed.more', { count })] : []);
 
 const incidentsSection = (
   { incidents, counts, rangeMs }: EmbedOf<'incidents' | 'status'>,
-  t: Translate,
+  t: Writer,
 ): Section => {
   const rows = incidents.map(({ severity, since, endedAt, isUnmonitored, clusters }): Row => ({
-    tone: endedAt === null ? severityTone(severity) : isUnmonitored ? 'unknown' : 'ok',
-    name: clusters.join(', '),
-    middle: `${t(`embed.incidents.${severity}`)} · ${zonedText(since, 'minute')}`,
+    tone: endedAt === null ? toneOf(severity) : isUnmonitored ? 'unknown' : 'ok',
+    name: clusters.length > 2 ? t('embed.uptime.many', { count: clusters.length }) : clusters.join(', '),
+    middle: `${t(`embed.incidents.${severity}`)} · ${t.time(since)}`,
     value:
       endedAt === null
         ? t('embed.uptime.ongoing')
@@ -157,34 +126,22 @@ const incidentsSection = (
   };
 };
 
-const clusterRow = ({ name, verdict, summary }: ClusterRowDto, at: string, t: Translate): Row => {
+const clusterRow = ({ name, verdict, summary }: ClusterRowDto, at: string, t: Writer): Row => {
   const level = observedLevel(verdict.level, summary.strip, at);
-  return { tone: LEVELS[level].tone, name, middle: levelBands(summary.strip), value: t(`ui.level.${level}`) };
+  return { tone: toneOf(level), name, middle: levelBands(summary.strip), value: t(`ui.level.${level}`) };
 };
 
 /** What broke, and what the cluster can still do. */
-const verdictOf = ({ name, verdict }: Pick<ClusterRowDto, 'name' | 'verdict'>): Section => ({
+const verdictOf = (
+  { name, verdict: { level, summary } }: Pick<ClusterRowDto, 'name' | 'verdict'>,
+  t: Writer,
+): Section => ({
   title: name,
-  tone: LEVELS[verdict.level].tone,
-  sentence: [verdict.summary.title, ...verdict.summary.impact, ...verdict.summary.cause]
-    .map(({ text }) => text)
-    .join(' '),
+  ...said({ mark: level, title: summary.title, cause: [...summary.impact, ...summary.cause], names: [] }, t),
 });
 
-const overviewSection = ({ clusters, at }: EmbedOf<'overview'>, t: Translate): Section => {
-  const sorted = clusters.toSorted((a, b) => verdictRank(a.verdict) - verdictRank(b.verdict));
-  const [worst] = sorted;
-  const head: Omit<Section, 'title'> =
-    worst === undefined
-      ? { tone: 'unknown', sentence: t('ui.no-data') }
-      : worst.verdict.level === 'healthy' && sorted.length > 1
-        ? { tone: 'ok', sentence: t('ui.heading.all-agree', { count: sorted.length }) }
-        : verdictOf(worst);
-  return { ...head, title: t('ui.overview'), rows: sorted.map((cluster) => clusterRow(cluster, at, t)) };
-};
-
-const topologySection = ({ cluster }: EmbedOf<'topology'>, t: Translate): Section => ({
-  ...verdictOf(cluster),
+const topologySection = ({ cluster }: EmbedOf<'topology'>, t: Writer): Section => ({
+  ...verdictOf(cluster, t),
   rows: [
     ...cluster.brokenLinks.map(({ from, to }): Row => ({
       tone: 'down',
@@ -195,7 +152,7 @@ const topologySection = ({ cluster }: EmbedOf<'topology'>, t: Translate): Sectio
     ...cluster.members
       .toSorted((a, b) => Number(a.state === 'up') - Number(b.state === 'up'))
       .map(({ node, role, ...each }) => ({
-        tone: stateTone(shownState(each)),
+        tone: toneOf(shownState(each)),
         name: node,
         middle: t(`ui.role.${role}`),
         value: t(`ui.state.${shownState(each)}`),
@@ -203,71 +160,63 @@ const topologySection = ({ cluster }: EmbedOf<'topology'>, t: Translate): Sectio
   ],
 });
 
-const leaderSection = ({ cluster, lanes }: EmbedOf<'leader'>, t: Translate): Section => ({
-  ...verdictOf(cluster),
+const leaderSection = ({ headline, cluster, lanes }: EmbedOf<'leader'>, t: Writer): Section => ({
+  title: cluster.name,
+  ...said(headline, t),
   rows: cluster.members.map(({ node, role, ...each }) => ({
-    tone: stateTone(shownState(each)),
+    tone: toneOf(shownState(each)),
     name: node,
     middle: (lanes.find(({ subject }) => subject === `${cluster.id}/${node}`)?.segments ?? []).flatMap(
-      ({ from, to, value }): Band[] =>
-        value === 'unknown'
-          ? []
-          : [
-              {
-                from,
-                to,
-                ...(value === 'leader' ? { tone: 'strong', height: 0.8 } : { tone: 'faint', height: 0.17 }),
-              },
-            ],
+      (segment) => (segment.value === 'unknown' ? [] : bandOf(segment, segment.value)),
     ),
     value: t(`ui.role.${role}`),
   })),
 });
 
-const suspicionSection = ({ nodes, node, counts }: EmbedOf<'suspicion'>, t: Translate): Section => {
+const suspicionSection = ({ headline, nodes, node }: EmbedOf<'suspicion'>, t: Writer): Section => {
   const rows = nodes.map(({ name, title = name, phi, downLimit, ...each }) => ({
-    tone: stateTone(shownState(each)),
+    tone: toneOf(shownState(each)),
     name: title,
     middle: t(`ui.state.${shownState(each)}`),
     value: `φ ${phiText(phi)} / ${phiText(downLimit)}`,
   }));
-  const title = t('embed.suspicion');
-  if (node !== null) {
-    const top = Math.ceil(node.suspicion.downLimit * 1.2);
-    const values = node.history.map(({ phi }) => (phi === null ? null : Math.min(phi, top)));
-    const chart = { instants: node.history.map(({ at }) => at), lines: [{ name: 'φ', values }] };
-    const [{ name, tone, middle, value } = { name: '', tone: null, middle: '', value: '' }] = rows;
-    return { title, tone, sentence: `${name}: ${middle}, ${value}`, chart };
-  }
-  const bad = counts.suspect + counts.down;
-  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const section = { title: t('embed.suspicion'), ...said(headline, t), rows };
+  if (node === null) return section;
+  const top = Math.ceil(node.suspicion.downLimit * 1.2);
+  const values = node.history.map(({ phi }) => (phi === null ? null : Math.min(phi, top)));
   return {
-    title,
-    tone: counts.down > 0 ? 'down' : bad > 0 ? 'suspect' : 'ok',
-    sentence: bad === 0 ? t('embed.suspicion-none') : t('embed.suspicion-some', { count: bad, total }),
-    rows,
+    ...section,
+    chart: { instants: node.history.map(({ at }) => at), lines: [{ name: 'φ', values }] },
   };
 };
 
-const alertsSection = ({ counts, alerts, titles }: EmbedOf<'alerts'>, t: Translate): Section => {
-  const firing = counts.critical + counts.warning;
+const alertsSection = (data: EmbedOf<'alerts' | 'timeline'>, t: Writer): Section => {
+  const translate: Translate = ({ code, params }) => t(code, params);
+  const isTimeline = data.panel === 'timeline';
+  const rows = data.rows.slice(0, MAX_ROWS);
+  const unlisted = data.total - rows.reduce((sum, { count }) => sum + count, 0);
   return {
-    title: t('embed.alerts'),
-    tone: counts.critical > 0 ? 'down' : firing > 0 ? 'suspect' : 'ok',
-    sentence: firing === 0 ? t('embed.alerts-none') : t('embed.alerts-firing', { count: firing }),
-    rows: alerts.map(({ rule, labels, severity, state }) => ({
-      tone: state === 'firing' ? severityTone(severity) : 'unknown',
-      name: rule,
-      middle: namesBy(titles)('subject', subjectOf(labels) ?? ''),
-      value: t(`alerts.${state === 'firing' ? severity : state}`),
-    })),
-    notes: moreOf(firing + counts.pending + counts.suppressed - alerts.length, t),
+    title: t(isTimeline ? 'embed.panel.timeline' : 'embed.alerts'),
+    ...said(data.headline, t),
+    rows: rows.map((row) => {
+      const mark = alertMark(row);
+      const where = shortWhere(row.where, translate, t.nameOf);
+      return {
+        tone: mark === 'resolved' ? 'ok' : row.state === 'firing' ? toneOf(mark) : 'unknown',
+        name: alertRowName(row, translate),
+        ...(isTimeline
+          ? { note: where, middle: row.periods.map((period) => bandOf(period, period.value)) }
+          : { middle: where.name + where.suffix }),
+        value: t(`alerts.${mark}`),
+      };
+    }),
+    notes: isTimeline && data.hasTooManyAlerts ? [t('embed.timeline-too-many')] : moreOf(unlisted, t),
   };
 };
 
 const chartSection = (
   { query, title, unit, instants, series, total, warnings }: EmbedOf<'chart'>,
-  t: Translate,
+  t: Writer,
 ): Section => {
   const differs = (name: string): boolean => new Set(series.map(({ labels }) => labels[name])).size > 1;
   const lines = series.map(({ labels, values }) => {
@@ -285,29 +234,7 @@ const chartSection = (
   };
 };
 
-const timelineSection = (
-  { counts, alerts, hasTooManyAlerts, rangeMs, titles }: EmbedOf<'timeline'>,
-  t: Translate,
-): Section => ({
-  title: t('embed.panel.timeline'),
-  tone: hasTooManyAlerts ? 'unknown' : counts.critical > 0 ? 'down' : counts.firing > 0 ? 'suspect' : 'ok',
-  sentence: hasTooManyAlerts ? t('embed.timeline-too-many') : t('embed.timeline', { ...counts, rangeMs }),
-  rows: alerts.slice(0, MAX_ROWS).map(({ rule, subject, severity, state, periods }) => ({
-    tone: state === 'firing' ? severityTone(severity) : state === 'resolved' ? 'ok' : 'unknown',
-    name: `${rule} ${namesBy(titles)('subject', subject)}`,
-    middle: periods.map(({ from, to, value }) => ({
-      from,
-      to,
-      tone: value === 'firing' ? severityTone(severity) : 'unknown',
-      height: 0.7,
-    })),
-    value: t(`alerts.${state === 'firing' ? severity : state}`),
-  })),
-  notes: moreOf(counts.total - MAX_ROWS, t),
-});
-
-const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Translate): Section => {
-  const { level, title, cause } = data.headline;
+const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Writer): Section => {
   const places =
     data.panel === 'fleet'
       ? data.columns.map(({ name }) => namesBy(data.titles)('host', name) || t('grid.elsewhere'))
@@ -320,10 +247,9 @@ const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Translate): 
     );
   return {
     title: t(data.panel === 'fleet' ? 'embed.panel.fleet' : 'ui.overview'),
-    tone: LEVELS[level].tone,
-    sentence: [title, ...cause].map(({ text }) => text).join(' '),
+    ...said(data.headline, t),
     rows: data.rows.slice(0, MAX_ROWS).map((row) => ({
-      tone: LEVELS[row.level].tone,
+      tone: toneOf(row.level),
       name: row.name,
       middle: 'cells' in row ? troubles(row.cells).join(', ') : levelBands(row.strip),
       value: t(`ui.level.${row.level}`),
@@ -332,15 +258,9 @@ const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Translate): 
   };
 };
 
-const servicesSection = ({ counts, calls, workloads }: EmbedOf<'services'>, t: Translate): Section => ({
+const servicesSection = ({ headline, calls, workloads }: EmbedOf<'services'>, t: Writer): Section => ({
   title: t('embed.panel.services'),
-  tone:
-    counts.failing + counts.degraded > 0
-      ? 'suspect'
-      : counts.unknown > 0 || workloads.length === 0
-        ? 'unknown'
-        : 'ok',
-  sentence: workloads.length === 0 ? t('embed.services-none') : t('services.counts', counts),
+  ...said(headline, t),
   rows: [
     ...workloads
       .filter(({ isDegraded }) => isDegraded)
@@ -359,10 +279,13 @@ const servicesSection = ({ counts, calls, workloads }: EmbedOf<'services'>, t: T
   ],
 });
 
-const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
+const sectionsOf = (data: EmbedDto, t: Writer): Section[] => {
   switch (data.panel) {
     case 'overview':
-      return [overviewSection(data, t)];
+      return [fleetSection(briefOverview(data), t)];
+    case 'dashboard':
+    case 'tile':
+      return []; // refused before they are read
     case 'status':
       return [uptimeSection(data, t), incidentsSection(data, t)];
     case 'uptime':
@@ -370,7 +293,7 @@ const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
     case 'incidents':
       return [incidentsSection(data, t)];
     case 'cluster':
-      return [{ ...verdictOf(data.cluster), rows: [clusterRow(data.cluster, data.at, t)] }];
+      return [{ ...verdictOf(data.cluster, t), rows: [clusterRow(data.cluster, data.at, t)] }];
     case 'topology':
       return [topologySection(data, t)];
     case 'suspicion':
@@ -378,9 +301,8 @@ const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
     case 'leader':
       return [leaderSection(data, t)];
     case 'alerts':
-      return [alertsSection(data, t)];
     case 'timeline':
-      return [timelineSection(data, t)];
+      return [alertsSection(data, t)];
     case 'fleet':
     case 'brief-overview':
       return [fleetSection(data, t)];
@@ -394,24 +316,33 @@ const sectionsOf = (data: EmbedDto, t: Translate): Section[] => {
 /**
  * The sections of a panel's image, each with 24 rows at most.
  * @param lang the language that `data` was read in
+ * @param timeZone undefined: the server's
  * @throws Problem for a chart of histograms
  */
-export const imageSections = (data: EmbedDto, lang: Lang): Section[] => {
+export const imageSections = (data: EmbedDto, lang: Lang, timeZone: string | undefined): Section[] => {
   if (data.panel === 'chart' && data.histograms.length > 0)
     throw embedProblem('bad-request', 'image.histogram', {}, lang, 'query');
-  const t: Translate = (code, params = {}) => renderText({ code, params }, lang, currentTitles());
-  const nameOf = namesBy(data.titles);
-  const members = new Set(
-    'cluster' in data && 'members' in data.cluster ? data.cluster.members.map(({ node }) => node) : [],
-  );
+  const titled = namesBy(data.titles);
+  const nameOf =
+    'cluster' in data
+      ? namesWithin(
+          titled,
+          data.cluster.id,
+          data.cluster.summary.voters.map(({ node }) => node),
+        )
+      : titled;
   const named = (ids: string): string =>
     partsOfList(ids)
-      .map((id) =>
-        members.has(id) && 'cluster' in data && nameOf('node', id) === id
-          ? memberName(data.cluster.id, id, members)
-          : nameOf('subject', id),
-      )
+      .map((id) => nameOf('subject', id))
       .join('');
+  const translate = translatorIn(lang, timeZone);
+  const t: Writer = Object.assign(
+    (code: string, params = {}, given = nameOf) => translate({ code, params }, given),
+    {
+      time: (at: string) => zonedText(at, 'minute', timeZone),
+      nameOf,
+    },
+  );
   return sectionsOf(data, t).map(({ rows = [], notes = [], ...section }) => ({
     ...section,
     title:

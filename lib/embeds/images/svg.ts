@@ -1,11 +1,14 @@
 import { scaleLinear } from 'd3-scale';
 
+import type { EmbedOptions } from '#lib/embeds/api/options.ts';
+import type { Band, Tone } from '#lib/model/state-shapes.ts';
+import { shapeOf } from '#lib/model/state-shapes.ts';
 import { toMarkup } from '#lib/model/strings/markup.ts';
-import { shortNames } from '#lib/model/strings/short-names.ts';
+import { shortMixedNames, shortNames } from '#lib/model/strings/short-names.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { zonedText } from './sections.ts';
-import type { Band, Chart, Row, Section, Tone } from './sections.ts';
+import type { Chart, Row, Section } from './sections.ts';
+import { zonedText } from './zoned-text.ts';
 
 /** Lays out the image of a panel as SVG. Lengths are CSS pixels. */
 
@@ -44,7 +47,7 @@ const PALETTES = {
 } as const;
 
 /** The look of an image, and the time range that it shows. */
-export interface Canvas {
+export interface Canvas extends Pick<EmbedOptions, 'timeZone' | 'isTransparent' | 'hasHeader'> {
   readonly width: number;
   readonly theme: keyof typeof PALETTES;
   readonly from: Ms;
@@ -107,7 +110,8 @@ const SHAPES: Readonly<Partial<Record<Tone, string>>> = {
 };
 
 /** A panel as an SVG document. Its height follows from its content. */
-export const drawSvg = (sections: readonly Section[], { width, theme, from, to, footer }: Canvas): string => {
+export const drawSvg = (sections: readonly Section[], canvas: Canvas): string => {
+  const { width, theme, from, to, footer, timeZone } = canvas;
   const colors = PALETTES[theme];
   const right = width - PADDING;
   const inner = right - PADDING;
@@ -141,13 +145,22 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
     // Of the bands that look the same at this width, one is enough.
     const boxes = new Map(
       bands.map((band) => {
-        const start = Math.min(end - 2, Math.round(x(Date.parse(band.from))));
-        const wide = Math.max(2, Math.round(x(Date.parse(band.to))) - start);
-        return [`${start} ${wide} ${band.tone} ${band.height}`, { ...band, start, wide }];
+        const start = Math.min(end - 2, Math.round(x(band.from)));
+        const wide = Math.max(2, Math.round(x(band.to)) - start);
+        return [`${start} ${wide} ${band.state}`, { ...shapeOf(band.state), start, wide }];
       }),
     );
-    for (const { start, wide, tone, height } of [...boxes.values()].toSorted((a, b) => a.height - b.height))
-      box(start, y + (ROW + STRIP) / 2 - height * STRIP, wide, height * STRIP, colors[tone]);
+    for (const { start, wide, tone, height, style } of [...boxes.values()].toSorted(
+      (a, b) => a.height - b.height,
+    ))
+      // What isn't solid on a page is pale here.
+      box(
+        start,
+        y + (ROW + STRIP) / 2 - height * STRIP,
+        wide,
+        height * STRIP,
+        colors[tone] + (style ? '66' : ''),
+      );
   };
 
   const drawRows = (rows: readonly Row[]): void => {
@@ -160,14 +173,29 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
       widest(whole) <= nameWidth ? Infinity : Math.floor(nameWidth / widthOf('n', 13)),
     );
     const stripValues = rows.flatMap(({ middle, value }) => (typeof middle === 'string' ? [] : value));
-    const left = PADDING + 20 + nameWidth + 12;
-    for (const { tone, name, middle, value } of rows) {
+    const noteLeft = PADDING + 20 + nameWidth + 12;
+    const notes = rows.flatMap(({ note }) => note ?? []);
+    const noteWidth = Math.min(inner * 0.28, widest(notes.map(({ name, suffix }) => name + suffix)));
+    const noteNames = shortMixedNames(
+      notes.map(({ name }) => name),
+      Math.floor((noteWidth - widest(notes.map(({ suffix }) => suffix))) / widthOf('n', 13)),
+    );
+    const left = noteLeft + noteWidth + (noteWidth > 0 ? 12 : 0);
+    for (const { tone, name, note, middle, value } of rows) {
       const valueWidth = Math.min(inner * 0.45, widest(typeof middle === 'string' ? [value] : stripValues));
       const end = right - valueWidth - 12;
       box(PADDING, y, inner, 1, colors.line);
       mark(tone, y + 14, 1);
       write(shortened(names.get(name) ?? name, 13, nameWidth), PADDING + 20, y + 19, 13, { isBold: true });
       write(shortened(value, 13, valueWidth), right, y + 19, 13, { isRight: true });
+      if (note !== undefined)
+        write(
+          shortened(`${noteNames.get(note.name) ?? ''}${note.suffix}`, 13, noteWidth),
+          noteLeft,
+          y + 19,
+          13,
+          { isNote: true },
+        );
       if (end - left > 24)
         if (typeof middle === 'string')
           write(shortened(middle, 13, end - left), left, y + 19, 13, { isNote: true });
@@ -190,7 +218,8 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
       write(format(tick), left - 8, scale(tick) + 4, 11, { isNote: true, isRight: true });
     }
     y += PLOT + 16;
-    const timeText = (at: Ms): string => zonedText(new Date(at).toISOString(), 'minute').slice(5, 16);
+    const timeText = (at: Ms): string =>
+      zonedText(new Date(at).toISOString(), 'minute', timeZone).slice(5, 16);
     write(timeText(from), left, y, 11, { isNote: true });
     write(timeText(to), right, y, 11, { isNote: true, isRight: true });
     y += 6;
@@ -214,8 +243,8 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
   };
 
   for (const { title, tone, sentence, rows = [], chart, notes = [] } of sections) {
-    write(shortened(title, 13, inner), PADDING, y + 27, 13, { isBold: true });
-    y += 38;
+    if (canvas.hasHeader) write(shortened(title, 13, inner), PADDING, y + 27, 13, { isBold: true });
+    y += canvas.hasHeader ? 38 : 14;
     const indent = tone === null ? 0 : 22;
     if (tone !== null) mark(tone, y + 11, 1.3);
     for (const line of wrapped(sentence, 16, inner - indent, MAX_SENTENCE_LINES)) {
@@ -230,8 +259,9 @@ export const drawSvg = (sections: readonly Section[], { width, theme, from, to, 
   y += 4;
   drawNotes(footer);
   const height = Math.ceil(y + 14);
+  const ground = `<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8" fill="${colors.ground}" stroke="${colors.edge}"/>`;
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">
-<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8" fill="${colors.ground}" stroke="${colors.edge}"/>
+${canvas.isTransparent ? '' : ground}
 ${parts.join('\n')}
 </svg>`;
 };

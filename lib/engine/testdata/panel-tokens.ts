@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 
 import fc from 'fast-check';
+import { z } from 'zod';
 
 import { EMBED_PANELS, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import type { EmbedPanelName } from '#lib/embeds/api/schema.ts';
@@ -23,15 +24,28 @@ type Pair = readonly [name: string, value: string];
 
 const showsAll = (panel: EmbedPanelName): boolean => ['overview', 'fleet', 'services'].includes(panel);
 
-const optionsOf = (panel: EmbedPanelName, cluster: Cluster): Readonly<Record<string, string>> => {
+const optionsOf = async (
+  editor: Send,
+  panel: EmbedPanelName,
+  cluster: Cluster,
+): Promise<Readonly<Record<string, string>>> => {
   if (showsAll(panel)) return {};
-  if (panel === 'chart')
-    return { query: `quorate_node_state{node${cluster === 'orders' ? '=' : '!'}~"orders.*"}`, range: '5m' };
+  const query = `quorate_node_state{node${cluster === 'orders' ? '=' : '!'}~"orders.*"}`;
+  if (panel === 'chart') return { query, range: '5m' };
+  if (panel === 'dashboard') {
+    const panels = [
+      { kind: 'lines', title: cluster, width: 6, queries: [{ expr: query }] },
+      { kind: 'quorum', title: '', width: 6, cluster: '$cluster' },
+    ];
+    const body = { name: cluster, panels, variables: [{ name: 'cluster', isText: true }] };
+    const { id } = await succeed(editor, z.object({ id: z.string() }), 'POST /api/dashboards', { body });
+    return { dashboard: id, variables: `var-cluster=${cluster}`, range: '5m' };
+  }
   return { cluster, range: '5m' };
 };
 
 const create = async (editor: Send, panel: EmbedPanelName, cluster: Cluster): Promise<Snippet> => {
-  const options = optionsOf(panel, cluster);
+  const options = await optionsOf(editor, panel, cluster);
   const { path } = await succeed(editor, NewSnippetSchema, 'POST /api/embeds', {
     body: { panel, ...options },
   });
@@ -100,6 +114,9 @@ export const checkPanelTokens = async (
     ['match[]', '{cluster="billing"}'],
     ['range', '31d'],
     ['lang', 'zh'],
+    ['tile', '0'],
+    ['tile', '1'],
+    ['var-cluster', 'billing'],
   );
   const spelled = fc
     .tuple(wish, fc.oneof(fc.constant(plain), fc.constantFrom(...SPELLINGS)))

@@ -38,6 +38,13 @@ const MAX_HISTORY = 500;
 const CLOSED_PARTS = [150, 850, 4000];
 
 type Shown = IncidentStatus & Pick<Partial<ClosedIncident>, 'closedAt' | 'into'>;
+
+interface When {
+  /** Null: now. */
+  readonly at: Ms | null;
+  readonly lang: Lang;
+}
+
 /** Incidents that aren't closed at a past time; null: now. */
 export const openIncidents = async (
   engine: IncidentServices,
@@ -160,6 +167,14 @@ export const readIncidents = async (query: QueryOf<typeof INCIDENTS_QUERY>): Pro
   };
 };
 
+/** As many as pages read. */
+const MAX_OPEN = 50;
+
+/** The open incidents, for headlines. */
+export const readOpenIncidents = async (when: When): Promise<readonly IncidentDto[]> =>
+  (await readIncidents({ ...when, state: ['open'], q: null, cursor: null, cluster: null, limit: MAX_OPEN }))
+    .incidents;
+
 const historyOf = async (
   engine: IncidentServices,
   incident: Shown,
@@ -216,33 +231,31 @@ const impactsOf = async (
   const concerned = incident.clusters.filter(
     (id) => (clusters.get(id)?.status.system ?? 'heartbeats') !== 'heartbeats',
   );
-  return Promise.all(
-    concerned.map(async (cluster) => {
-      const { lanes } = await engine.history.timeline({
-        from: incident.since,
-        to: Math.max(until, incident.since + 1),
-        cluster,
-        node: null,
-        kinds: ['level'],
-      });
-      const lasted = (effect: Effect): Ms =>
-        lanes
-          .flatMap(({ segments }) => segments)
-          .filter((segment) => effectDuring(segment) === effect)
-          .reduce((sum, { from, to }) => sum + to - from, 0);
-      return {
-        cluster,
-        name: clusters.get(cluster)?.status.name ?? cluster,
-        leaderlessMs: leaderlessMs(during, cluster, until),
-        lostMs: lasted('stops-writes'),
-        partlyLostMs: lasted('stops-some-writes'),
-        atRiskMs: lasted('endangers'),
-        degradedMs: lasted('weakens'),
-        elections: during.filter(({ kind, cluster: of }) => kind === 'leader.elected' && of === cluster)
-          .length,
-      };
-    }),
-  );
+  if (concerned.length === 0) return [];
+  const { lanes } = await engine.history.timeline({
+    from: incident.since,
+    to: Math.max(until, incident.since + 1),
+    cluster: concerned.length === 1 ? (concerned[0] ?? null) : null,
+    node: null,
+    kinds: ['level'],
+  });
+  return concerned.map((cluster) => {
+    const lasted = (effect: Effect): Ms =>
+      lanes
+        .flatMap(({ subject, segments }) => (subject === cluster ? segments : []))
+        .filter((segment) => effectDuring(segment) === effect)
+        .reduce((sum, { from, to }) => sum + to - from, 0);
+    return {
+      cluster,
+      name: clusters.get(cluster)?.status.name ?? cluster,
+      leaderlessMs: leaderlessMs(during, cluster, until),
+      lostMs: lasted('stops-writes'),
+      partlyLostMs: lasted('stops-some-writes'),
+      atRiskMs: lasted('endangers'),
+      degradedMs: lasted('weakens'),
+      elections: during.filter(({ kind, cluster: of }) => kind === 'leader.elected' && of === cluster).length,
+    };
+  });
 };
 
 /** An incident's alerts, each in its latest state. For a closed incident, as of the time it was closed. */
@@ -270,11 +283,8 @@ const urlsOf = async (engine: IncidentServices): Promise<ReadonlyMap<NodeId, str
   return new Map(targets.flatMap(({ node, kind, url }) => (kind === 'push' ? [] : [[node, url] as const])));
 };
 
-/** Returns one incident with its explanation, history, alerts and impact. */
-export const readIncident = async (
-  id: string,
-  { at, lang }: { readonly at: Ms | null; readonly lang: Lang },
-): Promise<IncidentPageDto> => {
+/** An incident with the state around it. @throws Problem `not-found` */
+const findIncident = async (id: string, at: Ms | null): Promise<{ incident: Shown; around: State }> => {
   const engine = live();
   const now = nodeSnapshot(engine, at);
   const [state, open] = await Promise.all([now.state(), openIncidents(engine, at)]);
@@ -286,17 +296,43 @@ export const readIncident = async (
     incident.closedAt === undefined
       ? state
       : { ...state, clusters: (await nodeSnapshot(engine, incident.closedAt).state()).clusters };
-  const { events, isCut } = await historyOf(engine, incident, around);
-  const alerts = await alertsOf(incident, at, lang);
+  return { incident, around };
+};
+
+/** Returns one incident as lists have it, without reading its history. */
+export const readIncidentHead = async (id: string, { at, lang }: When): Promise<IncidentDto> => {
+  const { incident, around } = await findIncident(id, at);
+  return incidentDto(incident, around, lang);
+};
+
+/** Most of the answer about a large outage would be these details, which repeat its alerts and its explanation. */
+const REPEATED = /^(?:alert|incident|diagnosis)\./;
+
+/**
+ * Returns one incident with its explanation, history, alerts and impact.
+ * @param isBrief whether to leave out the details of events that other fields repeat
+ */
+export const readIncident = async (
+  id: string,
+  { at, lang }: When,
+  isBrief = false,
+): Promise<IncidentPageDto> => {
+  const engine = live();
+  const { incident, around } = await findIncident(id, at);
+  const [{ events, isCut }, alerts] = await Promise.all([
+    historyOf(engine, incident, around),
+    alertsOf(incident, at, lang),
+  ]);
   return {
     ...incidentDto(incident, around, lang),
-    ...(await responseTo(engine, incident, alerts, incident.closedAt ?? state.at)),
-    worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? state.at)) / 2),
-    at: iso(state.at),
+    ...(await responseTo(engine, incident, alerts, incident.closedAt ?? around.at)),
+    worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? around.at)) / 2),
+    at: iso(around.at),
     explanation: explanationOf(incident, events, await urlsOf(engine), lang),
     causes: (incident.causes ?? []).map(({ since, text }) => ({ at: iso(since), text: textDto(text, lang) })),
     history: events.map((event) => ({
       ...eventDto(event, lang),
+      ...(isBrief && REPEATED.test(event.kind) && { detail: {} }),
       isMinor: isMinor(event),
     })),
     isHistoryCut: isCut,
@@ -315,4 +351,4 @@ export const noteIncident = async (id: string, note: string, author: string | un
 
 /** @throws Problem `not-found` */
 export const scopeOfIncident = async (id: string): Promise<ClusterScope> =>
-  (await readIncident(id, { at: null, lang: 'en' })).clusters.map((cluster) => cluster.id);
+  (await readIncidentHead(id, { at: null, lang: 'en' })).clusters.map((cluster) => cluster.id);

@@ -1,4 +1,4 @@
-import { AT, LANG } from '#lib/http/query.ts';
+import { AT, choice, LANG } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 
 import {
@@ -22,9 +22,15 @@ export const incidentRoutes = [
   }),
   route('get /api/incidents/{incident}', {
     summary: 'One incident with its explanation, history, alerts and impacts',
-    query: { ...LANG, ...AT },
+    query: {
+      ...LANG,
+      ...AT,
+      brief: choice(['1'], '1: events about alerts, incidents and diagnoses have no `detail`'),
+    },
+    isBatched: true,
     answer: IncidentPageSchema,
-    handle: ({ params, query, lang }) => readIncident(params.incident, { lang, at: query.at }),
+    handle: ({ params, query, lang }) =>
+      readIncident(params.incident, { lang, at: query.at }, query.brief !== null),
   }),
   route('put /api/incidents/{incident}/owner', {
     summary: 'Assign or release an open incident',

@@ -1,13 +1,6 @@
 import { z } from 'zod';
 
-/** Whether a name is that of a time zone. */
-export const isTimeZone = (name: string): boolean => {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone !== '';
-  } catch {
-    return false;
-  }
-};
+import { isTimeZone } from '#lib/model/local-time.ts';
 
 /** The name of a time zone. */
 export const timeZone = z.string().refine(isTimeZone, {

@@ -1,3 +1,5 @@
+import type { NameOf } from '#lib/model/titles.ts';
+
 /**
  * A member's name without that of its cluster, for places that show the cluster anyway: `node-3` for `orders-node-3`.
  * A mere number or letter keeps the word before it, so `kv-1` stays as it is.
@@ -9,4 +11,15 @@ export const memberName = (cluster: string, node: string, members: ReadonlySet<s
   const isTelling = /\p{L}{2}/u.test(rest) || rest.includes(':');
   const name = isTelling ? rest : node.slice(cluster.search(/[^-_.]*$/));
   return members.has(name) ? node : name;
+};
+
+/** Names things as `outer` does, but members without a title as within their cluster. */
+export const namesWithin = (outer: NameOf, cluster: string, members: readonly string[]): NameOf => {
+  const all = new Set(members);
+  return (kind, name) => {
+    const shown = outer(kind, name);
+    return shown === name && (kind === 'node' || (kind === 'subject' && all.has(name)))
+      ? memberName(cluster, name, all)
+      : shown;
+  };
 };

@@ -86,3 +86,16 @@ export const shownCount = (
   },
   state: ShownState,
 ): number => (state === 'degraded' ? degradedNodes : nodes[state] - (state === 'up' ? degradedNodes : 0));
+
+/** How the fleet map marks members, worst first. */
+export const MEMBER_MARKS = [
+  'down',
+  'cut-off',
+  'suspect',
+  'recovering',
+  'degraded',
+  'unknown',
+  'maintenance',
+  'leader',
+  'up',
+] as const;

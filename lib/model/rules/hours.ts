@@ -1,4 +1,4 @@
-import { isTimeZone } from '../alerts/shift-schema.ts';
+import { isTimeZone } from '#lib/model/local-time.ts';
 
 /** Sunday is 0. */
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];

@@ -124,3 +124,9 @@ export const shortNames = (names: readonly string[], maxChars: number): Readonly
     for (const { name } of group) shown.set(name, group.length > 1 || whole.has(short) ? name : short);
   return shown;
 };
+
+/** The same for names of different kinds, such as a cluster and its member: each keeps as much of itself as fits. */
+export const shortMixedNames = (names: readonly string[], maxChars: number): ReadonlyMap<string, string> => {
+  const apart = new Map(names.map((name) => [name, shortNames([name], maxChars).get(name) ?? name]));
+  return new Set(apart.values()).size === apart.size ? apart : shortNames(names, maxChars);
+};

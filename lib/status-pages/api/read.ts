@@ -2,7 +2,7 @@ import 'server-only';
 
 import { LRUCache } from 'lru-cache';
 
-import { maintenanceOf } from '#lib/embeds/api/panels.ts';
+import { maintenanceOf } from '#lib/status/summaries/availability.ts';
 import { within } from '#lib/http/prompt.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';

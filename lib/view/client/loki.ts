@@ -2,7 +2,7 @@ import { withBasePath } from '#lib/model/base-path.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 
 import { answerOf, successOf } from './prometheus.ts';
-import type { Wire } from './prometheus.ts';
+import type { Success, Wire } from './prometheus.ts';
 
 interface Streams {
   readonly resultType: 'streams';
@@ -13,6 +13,22 @@ interface Streams {
 }
 
 const nanoseconds = (ms: number): string => `${Math.round(ms)}000000`;
+
+/** The `data` of a response of the query API of metrics or logs. */
+export type LogWire = Wire | Streams;
+
+/** Like `answerOf`, but the response may also have lines. */
+export const logAnswerOf = ({ data, ...rest }: Success<LogWire>) => {
+  if (data.resultType !== 'streams')
+    return answerOf({ ...rest, data: { resultType: data.resultType, result: data.result } });
+  const lines = data.result.flatMap(({ stream, values }) =>
+    values.map(([ns, line]) => ({ at: Number(ns.slice(0, -6)), labels: stream, line })),
+  );
+  return {
+    ...answerOf({ ...rest, data: { resultType: 'matrix', result: [] } }),
+    lines: lines.sort((a, b) => b.at - a.at),
+  };
+};
 
 /** Evaluates LogQL over a range, or only at its end. Throws a `QueryError`. */
 export const queryLogs = async ({
@@ -34,19 +50,12 @@ export const queryLogs = async ({
           step: String(stepMs / 1000),
         },
   );
-  const { data, ...rest } = await successOf<Wire | Streams>(
-    await fetch(withBasePath(`/loki/api/v1/${isInstant ? 'query' : 'query_range'}`), {
-      method: 'POST',
-      body,
-    }),
+  return logAnswerOf(
+    await successOf<LogWire>(
+      await fetch(withBasePath(`/loki/api/v1/${isInstant ? 'query' : 'query_range'}`), {
+        method: 'POST',
+        body,
+      }),
+    ),
   );
-  if (data.resultType !== 'streams')
-    return answerOf({ ...rest, data: { resultType: data.resultType, result: data.result } });
-  const lines = data.result.flatMap(({ stream, values }) =>
-    values.map(([ns, line]) => ({ at: Number(ns.slice(0, -6)), labels: stream, line })),
-  );
-  return {
-    ...answerOf({ ...rest, data: { resultType: 'matrix', result: [] } }),
-    lines: lines.sort((a, b) => b.at - a.at),
-  };
 };

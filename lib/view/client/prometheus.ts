@@ -62,7 +62,7 @@ const numberOf = (text: string): number => INFINITE[text] ?? Number(text);
 const pointOf = ([seconds, text]: Sample) => ({ at: Math.round(seconds * 1000), value: numberOf(text) });
 const histogramOf = ([seconds, rest]: HistogramSample) => ({ at: Math.round(seconds * 1000), ...rest });
 
-type Success<Data> = Extract<Envelope<Data>, { status: 'success' }>;
+export type Success<Data> = Extract<Envelope<Data>, { status: 'success' }>;
 
 /** @throws QueryError also if the response is a text, as while the samples are still loading */
 export const successOf = async <Data>(response: Response): Promise<Success<Data>> => {

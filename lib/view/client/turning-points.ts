@@ -36,8 +36,8 @@ const keyOf = (event: Entry): string | null => {
 };
 
 /** Splits events of one kind, oldest first, wherever there was a pause. */
-const burstsOf = (alike: readonly Entry[]): Entry[][] => {
-  const bursts: Entry[][] = [];
+const burstsOf = <Timed extends { readonly at: string }>(alike: readonly Timed[]): Timed[][] => {
+  const bursts: Timed[][] = [];
   for (const event of alike) {
     const burst = bursts.at(-1) ?? [];
     if (Date.parse(event.at) - Date.parse(burst.at(-1)?.at ?? '') <= TOGETHER_MS) burst.push(event);
@@ -62,6 +62,19 @@ const pointsOf = (alike: readonly Entry[]): TurningPoint[] => {
   );
 };
 
+/** The hosts of a zone are noticed one by one before the zone is, so many hosts or racks at once are one point. */
+const causePoints = (causes: IncidentPageDto['causes']): TurningPoint[] => {
+  const kindOf = ({ text: { code, params } }: (typeof causes)[number], i: number): string =>
+    typeof params.place === 'string' ? `${code} ${params.place.split(' ')[0]}` : String(i);
+  return [...Map.groupBy(causes, kindOf).values()]
+    .flatMap(burstsOf)
+    .flatMap((burst) =>
+      burst.length > FEW
+        ? burst.slice(0, 1).map((cause) => ({ ...cause, more: burst.length - 1 }))
+        : burst.map((cause) => ({ ...cause, more: 0 })),
+    );
+};
+
 /** The few events that tell an incident, with people's notes, oldest first. */
 export const turningPoints = ({
   history,
@@ -81,7 +94,5 @@ export const turningPoints = ({
     { at: acknowledgedAt, text: message('incidents.acknowledged') },
     { at: isUnmonitored === true ? null : endedAt, text: message('incidents.recovered-at') },
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, more: 0 }));
-  return [...causes.map((cause) => ({ ...cause, more: 0 })), ...events, ...milestones].sort((a, b) =>
-    a.at.localeCompare(b.at),
-  );
+  return [...causePoints(causes), ...events, ...milestones].sort((a, b) => a.at.localeCompare(b.at));
 };

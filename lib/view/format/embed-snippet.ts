@@ -12,6 +12,10 @@ interface EmbedStyle {
   /** Of a chart. */
   readonly title?: string | null;
   readonly unit?: Unit | null;
+  /** Null: the time zone of the visitor's browser. */
+  readonly tz?: string | null;
+  readonly background?: 'transparent' | null;
+  readonly header?: 'none' | null;
 }
 
 /** The content and look of an embedded panel. Null: not in the URL. */
@@ -20,7 +24,10 @@ export interface EmbedChoice extends EmbedStyle {
   readonly cluster: string | null;
   readonly node: string | null;
   readonly query: string | null;
-  readonly range: string;
+  readonly dashboard: string | null;
+  readonly variables: string | null;
+  /** Null: fitted to the history. */
+  readonly range: string | null;
   /** A past time in the API's format; null: now. */
   readonly at: string | null;
   /** After how many days the snippet expires; null: never. */
@@ -37,13 +44,25 @@ const PAGE = /^([^?]*)\/embed\/([^/?]+)/;
 /** The URL of a panel's page, with its look. */
 const styled = (address: string, look: EmbedStyle): URL => {
   const url = new URL(address);
-  for (const name of ['theme', 'lang', 'refresh', 'title', 'unit'] as const) {
+  for (const name of ['theme', 'lang', 'refresh', 'title', 'unit', 'tz', 'background', 'header'] as const) {
     const value = look[name];
     if (value == null) url.searchParams.delete(name);
     else url.searchParams.set(name, value);
   }
   return url;
 };
+
+interface Frame {
+  readonly width: string;
+  readonly height: string;
+  readonly title: string;
+}
+
+/** The HTML of a frame that shows a URL. */
+export const frameHtml = (url: string, { width, height, title }: Frame): string =>
+  `<iframe src="${toMarkup(url)}"
+  width="${toMarkup(width)}" height="${toMarkup(height)}" style="border:0" loading="lazy"
+  title="${toMarkup(title)}"></iframe>`;
 
 /**
  * What to paste into another page: HTML with a frame or with `<quorate-panel>`, a plain link, the URL of a PNG image, or
@@ -54,7 +73,7 @@ export const embedSnippet = (
   format: SnippetFormat,
   address: string,
   look: EmbedStyle,
-  { width, height, title }: { readonly width: string; readonly height: string; readonly title: string },
+  { width, height, title }: Frame,
 ): string => {
   const { href, search, searchParams } = styled(address, look);
   const [, base = '', panel = ''] = PAGE.exec(href) ?? [];
@@ -71,7 +90,5 @@ export const embedSnippet = (
   }
   if (format === 'badge')
     return `[![${title.replaceAll(/[[\]\\]/g, '\\$&')}](${base}/embed/cluster/badge${search})](${href})`;
-  return `<iframe src="${toMarkup(href)}"
-  width="${toMarkup(width)}" height="${toMarkup(height)}" style="border:0" loading="lazy"
-  title="${toMarkup(title)}"></iframe>`;
+  return frameHtml(href, { width, height, title });
 };

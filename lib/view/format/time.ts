@@ -2,16 +2,21 @@ import { writeSpan } from '#lib/messages/duration.ts';
 import { writeInstant } from '#lib/messages/instant.ts';
 import { localeOf } from '#lib/messages/lang.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { utcOffsetMinutes } from '#lib/model/local-time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-/** `14:32:07` in the user's time zone, with the day if it isn't the day of `now`. */
-export const clockTime = (at: string | Ms, lang: Lang, now: Ms): string =>
-  writeInstant(new Date(at), lang, new Date(now));
+/** `14:32:07` with the day if it isn't the day of `now`. @param timeZone absent: the user's */
+export const clockTime = (at: string | Ms, lang: Lang, now: Ms, timeZone?: string): string =>
+  writeInstant(new Date(at), lang, new Date(now), timeZone);
 
-/** A time in the format of `<input type="datetime-local">`: to the second, in the user's time zone. */
-export const localInput = (at: Date): string => {
-  const two = (part: number): string => String(part).padStart(2, '0');
-  return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}T${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
+/** How far a time zone is ahead of UTC at a time. @param timeZone absent: the user's */
+export const zoneOffsetMs = (at: Ms, timeZone?: string): Ms =>
+  60_000 * (timeZone === undefined ? -new Date(at).getTimezoneOffset() : utcOffsetMinutes(at, timeZone));
+
+/** A time in the format of `<input type="datetime-local">`, to the second. @param timeZone absent: the user's */
+export const localInput = (at: Date, timeZone?: string): string => {
+  const ms = at.getTime();
+  return Number.isNaN(ms) ? '' : new Date(ms + zoneOffsetMs(ms, timeZone)).toISOString().slice(0, -5);
 };
 
 /** A duration without fractions of a second, so that it doesn't change more often than it is read. */
@@ -31,8 +36,9 @@ const dayFormat = (daysApart: number): Intl.DateTimeFormatOptions => {
 };
 
 /** A time axis label: with seconds if ticks are less than a minute apart, as a day if at least a day apart. */
-export const axisTime = (at: number, stepMs: number, lang: Lang): string =>
+export const axisTime = (at: number, stepMs: number, lang: Lang, timeZone?: string): string =>
   new Intl.DateTimeFormat(localeOf(lang), {
+    timeZone,
     ...(stepMs >= 86_400_000
       ? dayFormat(stepMs / 86_400_000)
       : { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),

@@ -29,13 +29,9 @@ export interface Fleet {
   readonly count: number;
 }
 
-const FLEET_ABOVE = 100;
 const RUN = 25;
 /** With fewer nodes per rack or host on average, the map would consist of single hexagons. */
 const MIN_NODES = 2;
-
-/** Whether a group has too many members to name each one. It is then drawn as hexagons. */
-export const isFleet = (members: number): boolean => members > FLEET_ABOVE;
 
 const kindOf = (nodes: readonly FleetNode[]): PlaceKind =>
   (['rack', 'host'] as const).find((label) => {

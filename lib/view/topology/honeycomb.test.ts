@@ -3,7 +3,9 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { atMostPlaces, fleetOf, isFleet } from './fleet.ts';
+import { isFleet } from '#lib/model/clusters/size.ts';
+
+import { atMostPlaces, fleetOf } from './fleet.ts';
 import type { FleetNode } from './fleet.ts';
 import { honeycombOf } from './honeycomb.ts';
 import type { Honeycomb } from './honeycomb.ts';

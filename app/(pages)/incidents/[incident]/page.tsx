@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 
 import { IncidentPage } from '#components/incidents/incident-page.tsx';
-import { isKnownIncident } from '#lib/pages/page.ts';
+import { isKnownIncident, readFirstIncident } from '#lib/pages/page.ts';
 import { isolated } from '#lib/messages/visible.ts';
 
 type Props = PageProps<'/incidents/[incident]'>;
@@ -14,6 +14,8 @@ export const generateMetadata = async ({ params }: Props): Promise<Metadata> => 
 export default async function IncidentRoute({ params, searchParams }: Props) {
   const id = decodeURIComponent((await params).incident);
   const { at } = await searchParams;
-  if (!(await isKnownIncident(id, typeof at === 'string' ? at : null))) notFound();
-  return <IncidentPage id={id} />;
+  const time = typeof at === 'string' ? at : null;
+  const read = await readFirstIncident(id, time);
+  if (read === null && !(await isKnownIncident(id, time))) notFound();
+  return <IncidentPage id={id} first={{ at: time, read }} />;
 }

@@ -1,3 +1,4 @@
+import { Lane } from '#components/charts/lanes/lane.tsx';
 import { textWidth } from '#components/charts/text-width.ts';
 import type { TimeScale } from '#components/charts/time-scale.ts';
 import { useTranslations } from '#components/translations.tsx';
@@ -8,31 +9,25 @@ import type {
   RoleSegment,
 } from '#lib/consensus/history/role-history.ts';
 import { claimSpans } from '#lib/consensus/history/role-history.ts';
+import type { Ms } from '#lib/model/time.ts';
 
-const LEADER_HEIGHT = 20;
-const CANDIDATE_HEIGHT = 19;
-const FOLLOWER_HEIGHT = 4;
-const LEARNER_HEIGHT = 2;
-const MIN_WIDTH = 1.5;
+const HEIGHT = 25;
 
 export interface LaneFrame {
   readonly scale: TimeScale;
   /** The vertical center of the lane. */
   readonly y: number;
-  /** IDs of the hatch patterns. */
-  readonly candidateHatch: string;
-  readonly unreadHatch: string;
   readonly termKind: string;
   readonly labels: boolean;
 }
 
-type Drawn = 'follower' | 'learner' | 'candidate' | 'silent' | 'unread';
+type Drawn = 'follower' | 'learner' | 'candidate' | 'leaderless' | 'unread';
 
 const kindOf = ({ role, leader }: RoleSegment): Drawn | null => {
   if (role === 'leader') return null; // a claim, which `Claims` draws
   if (role === 'unknown') return 'unread';
   if (role === 'candidate') return 'candidate';
-  if (leader === null) return 'silent';
+  if (leader === null) return 'leaderless';
   return role === 'follower' ? 'follower' : 'learner';
 };
 
@@ -41,6 +36,7 @@ interface Run {
   readonly segments: RoleSegment;
   readonly x: number;
   readonly until: number;
+  readonly to: Ms;
 }
 
 /** Merges adjacent segments that look the same, to draw fewer shapes. */
@@ -53,14 +49,11 @@ const runsOf = (member: MemberHistory, scale: TimeScale): Run[] => {
     const until = scale.x(segments.to);
     const last = runs.at(-1);
     if (last?.kind === kind && last.segments.leader === segments.leader && x - last.until < 0.5)
-      runs[runs.length - 1] = { ...last, until };
-    else runs.push({ kind, segments, x, until });
+      runs[runs.length - 1] = { ...last, until, to: segments.to };
+    else runs.push({ kind, segments, x, until, to: segments.to });
   }
   return runs;
 };
-
-const box = (x: number, until: number, y: number, height: number): string =>
-  `M${x} ${y - height / 2}H${Math.max(until, x + MIN_WIDTH)}v${height}H${x}z`;
 
 /** What a claim says, longest first. */
 const useClaimLabels = () => {
@@ -88,10 +81,12 @@ const Claims = ({ spans, frame }: { spans: readonly ClaimSpan[]; frame: LaneFram
       const fitting = [label, ...shorter].find((text) => until - x > textWidth(text, 12) + 12);
       return (
         <g key={span.from} data-claim={span.backed ? 'leader' : 'claim'} data-term={span.term}>
-          <path
-            d={box(x, until, y, LEADER_HEIGHT)}
-            fill={span.backed ? 'var(--role-leader)' : 'var(--ground)'}
-            stroke={span.backed ? 'none' : 'var(--role-leader)'}
+          <Lane
+            bands={[{ from: span.from, to: span.to, state: span.backed ? 'leader' : 'claim' }]}
+            scale={scale}
+            top={y - HEIGHT / 2}
+            height={HEIGHT}
+            isCentered
           />
           {fitting !== undefined && (
             <text
@@ -129,7 +124,7 @@ const Labels = ({ runs, frame }: { runs: readonly Run[]; frame: LaneFrame }) => 
 };
 
 /** The roles that one member reported over time, distinguished by line weight. */
-export const Lane = ({
+export const MemberLane = ({
   member,
   agreed,
   quorumSize,
@@ -142,36 +137,10 @@ export const Lane = ({
 }) => {
   const { scale, y } = frame;
   const runs = runsOf(member, scale);
-  const path = (kind: Drawn, draw: (run: Run) => string): string =>
-    runs
-      .filter((run) => run.kind === kind)
-      .map(draw)
-      .join('');
+  const bands = runs.map(({ kind, segments, to }) => ({ from: segments.from, to, state: kind }));
   return (
     <g data-lane={member.node}>
-      <path
-        d={path('unread', ({ x, until }) => box(x, until, y + 6, 8))}
-        fill={`url(#${frame.unreadHatch})`}
-      />
-      <path
-        d={path('follower', ({ x, until }) => box(x, until, y, FOLLOWER_HEIGHT))}
-        fill="var(--role-follower)"
-      />
-      <path
-        d={path('learner', ({ x, until }) => box(x, until, y, LEARNER_HEIGHT))}
-        fill="var(--role-learner)"
-      />
-      <path
-        d={path('silent', ({ x, until }) => `M${x} ${y}H${Math.max(until, x + MIN_WIDTH)}`)}
-        stroke="var(--st-unknown)"
-        strokeWidth="1.5"
-        strokeDasharray="2 3"
-      />
-      <path
-        d={path('candidate', ({ x, until }) => box(x, until, y, CANDIDATE_HEIGHT))}
-        fill={`url(#${frame.candidateHatch})`}
-        stroke="var(--st-suspect)"
-      />
+      <Lane bands={bands} scale={scale} top={y - HEIGHT / 2} height={HEIGHT} isCentered />
       <Claims spans={claimSpans(member, agreed, quorumSize)} frame={frame} />
       {frame.labels && <Labels runs={runs} frame={frame} />}
     </g>

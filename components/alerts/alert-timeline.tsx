@@ -1,0 +1,182 @@
+import { useState } from 'react';
+
+import { useCursor } from '#components/charts/cursor.tsx';
+import { LaneSwatch } from '#components/charts/lanes/lane.tsx';
+import { LanesChart } from '#components/charts/lanes/lanes-chart.tsx';
+import { Legend, LegendItem } from '#components/charts/legend.tsx';
+import type { Log } from '#components/charts/use-event-log.ts';
+import { useEventLog } from '#components/charts/use-event-log.ts';
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { Button } from '#components/marks/button.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
+import { SectionHead } from '#components/marks/section-head.tsx';
+import { TableHead } from '#components/marks/table-head.tsx';
+import { LoadingChart } from '#components/shell/failure.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useRange } from '#components/shell/time-range.ts';
+import { useTimes } from '#components/shell/use-times.ts';
+import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
+import type { AlertDto } from '#lib/alerting/api/schema.ts';
+import type { EventDto } from '#lib/events/api/schema.ts';
+import type { AlertFilter } from '#lib/model/alerts/alert-filter.ts';
+import type { Band } from '#lib/model/state-shapes.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
+import type { AlertLane, AlertRow } from '#lib/status/summaries/alert-rows.ts';
+import {
+  alertLanes,
+  alertRow,
+  alertRowName,
+  alertRows,
+  shortWhere,
+} from '#lib/status/summaries/alert-rows.ts';
+
+const MARK_KINDS = ['leader.elected', 'fault.injected', 'fault.healed', 'deploy', 'annotation'] as const;
+const STATES = ['pending', 'critical', 'warning', 'suppressed'] as const;
+const MARKS = [
+  ['leader', 'alerts.election'],
+  ['fault', 'alerts.fault'],
+  ['deploy', 'alerts.deploy'],
+  ['note', 'alerts.note'],
+] as const;
+/** The table below must stay on the first screen. */
+const FIRST_ROWS = 5;
+const MORE_ROWS = 40;
+
+const codeOf = ({ state }: Band) => `alerts.${STATES.find((each) => each === state) ?? 'info'}` as const;
+
+const Rows = ({ rows, log, spanMs }: { rows: readonly AlertRow[]; log: Log; spanMs: Ms }) => {
+  const t = useTranslations();
+  const translate = useTranslate();
+  const nameOf = useNameOf();
+  const { now, clock } = useTimes();
+  const cursor = useCursor();
+  const lanes = rows.map(({ id, rule, alerts, where, state, bands }) => ({
+    id,
+    name: alertRowName({ rule, count: alerts.length }, translate),
+    note: shortWhere(where, translate, nameOf),
+    ...(state !== 'firing' && { look: 'quiet' as const }),
+    bands,
+  }));
+  const at = cursor.at ?? now - 1;
+  const active = lanes.flatMap(({ name, note, bands }) => {
+    const band = bands.findLast(({ from, to }) => from <= at && at < to);
+    return band === undefined ? [] : `${name} ${note.name}${note.suffix} ${t(codeOf(band))}`;
+  });
+  const said = t('alerts.at', { time: clock(at), said: active.join('; ') || t('alerts.nothing-at') });
+  const marks = {
+    events: log.events.events,
+    labelOf: ({ title }: EventDto) => title.text,
+    lineRows: rows.length,
+  };
+  return (
+    <div className="relative">
+      <LanesChart
+        rows={[{ id: 'marks', name: t('alerts.marks'), marks }, ...lanes]}
+        from={now - spanMs}
+        to={now}
+        label={t('alerts.bands-label', {
+          count: rows.reduce((sum, { alerts }) => sum + alerts.length, 0),
+          from: clock(now - spanMs),
+          to: clock(now),
+        })}
+        said={said}
+        data-testid="bands"
+      />
+      {/* Over the table, which must not move with the pointer. */}
+      {cursor.at !== null && (
+        <p
+          className="pointer-events-none absolute z-10 w-full bg-ground text-12 text-ink-2"
+          aria-hidden="true"
+        >
+          {said}
+        </p>
+      )}
+      <div className="sr-only">
+        <table data-testid="bands-table">
+          <caption>{t('alerts.bands')}</caption>
+          <TableHead columns={['alerts.alert', 'alerts.where', 'ui.state', 'alerts.from', 'alerts.until']} />
+          <tbody>
+            {lanes.flatMap(({ id, name, note, bands }) =>
+              bands.map((band) => (
+                <tr key={`${id} ${band.state} ${band.from}`}>
+                  <td>{name}</td>
+                  <td>{note.name + note.suffix}</td>
+                  <td>{t(codeOf(band))}</td>
+                  <td>{clock(band.from)}</td>
+                  <td>{band.to >= now ? '–' : clock(band.to)}</td>
+                </tr>
+              )),
+            )}
+          </tbody>
+        </table>
+      </div>
+    </div>
+  );
+};
+
+/** When alerts were pending, firing or suppressed, on one axis with elections and notes. */
+export const AlertTimeline = ({
+  alerts,
+  matches,
+  isFolded,
+  changed,
+}: {
+  /** Those in the table. */
+  alerts: readonly AlertDto[];
+  matches: AlertFilter;
+  isFolded: boolean;
+  /** The timeline is read again when this changes. */
+  changed: unknown;
+}) => {
+  const t = useTranslations();
+  const { text, spanMs } = useRange();
+  const { nodes } = useSnapshot();
+  const [shown, setShown] = useState(FIRST_ROWS);
+  const { log, error } = useEventLog(
+    spanMs,
+    { lanes: { kinds: ['alert'] }, events: { kind: MARK_KINDS } },
+    changed,
+  );
+  const listed = new Set(alerts.map(({ id }) => id));
+  const nodeOf = (id: string): NodeRowDto | undefined => nodes.get(id);
+  // An alert that names only a node belongs to the node's clusters.
+  const clustersOf = ({ labels: { cluster, node, instance } }: AlertLane): string[] | undefined =>
+    cluster === undefined ? nodeOf(node ?? instance ?? '')?.clusters.map(({ id }) => id) : [];
+  const lanes = alertLanes(log?.timeline.lanes ?? [], log?.to ?? 0, alerts).filter(
+    (lane) => listed.has(lane.id) || matches({ ...lane, clusters: clustersOf(lane) }),
+  );
+  const rows = isFolded ? alertRows(lanes, nodeOf) : lanes.map((lane) => alertRow([lane], nodeOf));
+  return (
+    <section className="mb-3 border-t border-line-2 pt-2.5">
+      <SectionHead title={text} className="flex-wrap">
+        <span className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-2">
+          <Legend>
+            {STATES.map((state) => (
+              <LaneSwatch key={state} state={state} word={t(`alerts.${state}`)} />
+            ))}
+            {MARKS.map(([glyph, code]) => (
+              <LegendItem key={glyph} word={t(code)} mark={<Glyph name={glyph} />} />
+            ))}
+          </Legend>
+          <EmbedButton panel="timeline" />
+        </span>
+      </SectionHead>
+      {log === undefined ? (
+        <LoadingChart error={error} className="h-24" />
+      ) : log.timeline.hasTooManyAlerts ? (
+        <p className="text-ink-3">{t('alerts.too-many-bands')}</p>
+      ) : (
+        <>
+          {rows.length === 0 && <p className="text-ink-3">{t('alerts.none-in-range')}</p>}
+          <Rows rows={rows.slice(0, shown)} log={log} spanMs={spanMs} />
+          {rows.length > shown && (
+            <Button className="ghost" onClick={() => setShown(shown + MORE_ROWS)}>
+              {t('ui.show-more', { count: Math.min(MORE_ROWS, rows.length - shown) })}
+            </Button>
+          )}
+        </>
+      )}
+    </section>
+  );
+};

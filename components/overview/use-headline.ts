@@ -1,0 +1,30 @@
+import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
+import type { Level } from '#lib/model/clusters/node.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { clustersTitle, hasNews, isLargeGroup, worstFirst } from '#lib/status/summaries/clusters.ts';
+
+/**
+ * One sentence about all clusters, and what to say besides; null: there are none.
+ * @param hosts those of them that stand for hosts
+ */
+export const useHeadline = (
+  clusters: readonly ClusterRowDto[],
+  hosts: readonly ClusterRowDto[] = [],
+): { readonly level: Level; readonly sentence: string; readonly lede: string } | null => {
+  const t = useTranslations();
+  const lang = useLang();
+  const translate = useTranslate();
+  const [worst] = worstFirst(clusters);
+  if (worst === undefined) return null;
+  const said = {
+    level: worst.verdict.level,
+    sentence: translate(clustersTitle(worst, clusters, hosts, lang, translate)),
+  };
+  if (clusters.length === 1 && isLargeGroup(worst)) return { ...said, lede: t('fleet.no-quorum') };
+  const [weakest] = clusters
+    .flatMap(({ name, quorum }) =>
+      quorum === null ? [] : { name, margin: Math.max(0, quorum.margin.pessimistic) },
+    )
+    .toSorted((a, b) => a.margin - b.margin);
+  return { ...said, lede: weakest === undefined || hasNews(worst) ? '' : t('ui.heading.weakest', weakest) };
+};

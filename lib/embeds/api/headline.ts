@@ -1,0 +1,67 @@
+import { currentTitles, textDto } from '#lib/http/dto.ts';
+import { promptOr } from '#lib/http/prompt.ts';
+import { readOpenIncidents } from '#lib/incidents/api/incidents.ts';
+import type { IncidentDto } from '#lib/incidents/api/schema.ts';
+import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
+import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
+import { renderText } from '#lib/messages/render.ts';
+import type { Translate } from '#lib/messages/translator.ts';
+import { readClusters } from '#lib/status/read.ts';
+import { snapshot } from '#lib/status/snapshot.ts';
+import { kindsOf, worstFirst } from '#lib/status/summaries/clusters.ts';
+import type { Headline } from '#lib/status/summaries/headline.ts';
+import { overviewHeadline } from '#lib/status/summaries/overview.ts';
+
+import type { EmbedOptions } from './options.ts';
+import type { HeadlineDto } from './schema.ts';
+import { live } from './services.ts';
+
+/** Writes the parts that a headline puts into its sentences. */
+export const translatorOf =
+  ({ lang }: Pick<EmbedOptions, 'lang'>): Translate =>
+  (text) =>
+    renderText(text, lang, currentTitles());
+
+export const headlineDto = (
+  { mark, title, cause, names, within }: Headline,
+  { lang }: EmbedOptions,
+): HeadlineDto => ({
+  mark,
+  title: textDto(title, lang),
+  cause: cause.map((text) => textDto(text, lang)),
+  names: [...names],
+  ...(within !== undefined && { within }),
+});
+
+/** The open incidents; none if they can't be read in time. */
+export const incidentsFor = (options: EmbedOptions): Promise<readonly IncidentDto[]> =>
+  promptOr(readOpenIncidents(options), []);
+
+/** Services, their calls and hosts, the worst first. */
+export const servicesFor = ({ at }: EmbedOptions, limit: number): Promise<InfrastructureDto> =>
+  readInfrastructure({ workload: null, node: null, only: null, q: null, rangeMs: null, at, limit });
+
+const MAX_HOSTS = 1000;
+
+/** All clusters as the Overview has them: worst first, by kind, and with its headline. */
+export const readAllClusters = async (options: EmbedOptions) => {
+  const [{ at, clusters }, { nodes }, incidents, services] = await Promise.all([
+    readClusters(options),
+    snapshot(live(), options.at).state(),
+    incidentsFor(options),
+    promptOr<InfrastructureDto | undefined>(servicesFor(options, MAX_HOSTS), undefined),
+  ]);
+  const exporters = services?.hosts.flatMap(({ node }) => nodes.get(node ?? '')?.clusters ?? []) ?? [];
+  const kinds = kindsOf(
+    clusters,
+    exporters.map(({ id }) => id),
+  );
+  const sorted = worstFirst(clusters);
+  const said = overviewHeadline(
+    { clusters, hosts: kinds.hosts, incidents, services },
+    options.lang,
+    translatorOf(options),
+  );
+  const headline = { ...headlineDto(said, options), level: sorted[0]?.verdict.level ?? 'unknown' };
+  return { at, clusters: sorted, kinds, headline };
+};

@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { alertLanes, alertRows } from './alert-rows.ts';
+
+const END = 100_000;
+const iso = (seconds: number): string => new Date(seconds * 1000).toISOString();
+const lane = (node: string, ...segments: (readonly [from: number, to: number, value: string])[]) => ({
+  kind: 'alert' as const,
+  subject: `down/${node}`,
+  segments: segments.map(([from, to, value]) => ({
+    from: iso(from),
+    to: iso(to),
+    value,
+    detail: { rule: 'NodeDown', ruleId: 'down', severity: 'critical', labels: { node } },
+  })),
+});
+const nodeOf = (id: string) => ({ labels: { zone: id.charAt(0) } });
+const inZone = ['b1', 'b2', 'b3', 'b4'];
+
+test('equal alerts share a row, with their place and every time in which one fired', () => {
+  const lanes = inZone.map((node, i) =>
+    lane(
+      node,
+      [i, i + 1, 'firing'],
+      [i + 1, 40, 'resolved'],
+      [40, 50 + i, 'pending'],
+      [50 + i, 100, 'firing'],
+    ),
+  );
+  const [row, ...others] = alertRows(alertLanes(lanes, END, []), nodeOf);
+  assert.deepEqual(others, []);
+  assert.deepEqual(row?.where, { place: 'zone b', names: ['b1', 'b2', 'b3'], count: 4 });
+  assert.deepEqual(row.bands, [
+    { from: 40_000, to: 53_000, state: 'pending' },
+    { from: 0, to: 4000, state: 'critical' },
+    { from: 50_000, to: Infinity, state: 'critical' },
+  ]);
+});
+
+test('the alerts of another incident, and those that are over, have rows of their own', () => {
+  const firing = [...inZone, 'a1'].map((node) => lane(node, [50, 100, 'firing']));
+  const lanes = alertLanes([lane('c1', [1, 2, 'firing']), ...firing], END, []).map((each) => ({
+    ...each,
+    incident: each.state === 'firing' ? each.subject.charAt(0) : null,
+  }));
+  assert.deepEqual(
+    alertRows(lanes, nodeOf).map(({ state, alerts, where }) => [
+      state,
+      alerts.length,
+      where.place ?? where.names[0],
+    ]),
+    [
+      ['firing', 4, 'zone b'],
+      ['firing', 1, 'a1'],
+      ['resolved', 1, 'c1'],
+    ],
+  );
+});

@@ -1,0 +1,45 @@
+import { message } from '#lib/messages/message.ts';
+import { hasCondition, shownState } from '#lib/model/clusters/shown.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { ClusterRowDto, NodeDto } from '#lib/status/schema.ts';
+
+import type { Headline } from './headline.ts';
+import { plainHeadline } from './headline.ts';
+
+/** Summarizes a node's state and the reason for it in one sentence. */
+const nodeSentence = ({ name, state, flags, failure, suspicion, certainty }: NodeDto): Text => {
+  const silentMs = suspicion.silentMs ?? 0;
+  const isAlive = state === 'up' || state === 'recovering';
+  if (flags.includes('maintenance')) return message('ui.node.maintenance', { node: name, state });
+  if (flags.includes('withheld')) return message('ui.node.withheld', { node: name });
+  if (isAlive && hasCondition(flags))
+    return message(flags.includes('unstable') ? 'ui.node.unstable' : 'ui.node.degraded', { node: name });
+  if (failure?.kind === 'delayed') return message('node.delayed', { node: name });
+  if (failure !== undefined) return message('node.failing', { node: name, state, ...failure });
+  if (state === 'down')
+    return message(certainty.kind === 'certain' ? 'ui.node.down-certain' : 'ui.node.down-inferred', {
+      node: name,
+      silentMs,
+    });
+  if (state === 'suspect')
+    return message('ui.node.suspect', { node: name, silentMs, leftMs: suspicion.timeToDownMs ?? 0 });
+  return message(`ui.node.${state}`, { node: name });
+};
+
+/** What a node's page says first. A member that runs may still be cut off from one of `clusters`. */
+export const nodeHeadline = (node: NodeDto, clusters: readonly ClusterRowDto[]): Headline => {
+  const state = shownState(node);
+  const cutOffFrom = clusters.find(({ summary }) =>
+    summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
+  )?.name;
+  return state === 'up' && cutOffFrom !== undefined
+    ? plainHeadline('cut-off', message('ui.node.cut-off', { node: node.name, cluster: cutOffFrom }), [
+        node.name,
+        cutOffFrom,
+      ])
+    : plainHeadline(state, nodeSentence(node), [node.name]);
+};
+
+/** What the list of nodes says first. */
+export const nodesTitle = (up: number, count: number): Text =>
+  count === 0 ? message('ui.heading.no-nodes') : message('ui.nodes-verdict', { up, count });

@@ -17,6 +17,7 @@ import type { Notice, StatusPage } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { DeleteButton } from './change-form.tsx';
+import { FrameSnippet } from './frame-snippet.tsx';
 import { NoticeForm, UpdateForm } from './notice-form.tsx';
 import { PageForm } from './page-form.tsx';
 import { useStatusPages } from './use-status-pages.ts';
@@ -75,10 +76,21 @@ const PageSection = ({ page, notices }: { page: StatusPage; notices: readonly No
           {isPublished ? path : t('embed.preview')}
         </a>
         {isPublished && <CopyButton text={base + path} />}
+        {isPublished && (
+          <DialogButton
+            label={t('embed.button')}
+            title={t('status.embed')}
+            note={t('status.embed-note')}
+            shape="drawer"
+          >
+            {() => <FrameSnippet url={base + path} title={title} />}
+          </DialogButton>
+        )}
       </div>
       <ul>
         {components.map(({ cluster, ...component }) => (
           <li key={cluster}>
+            {component.group && <span className="text-ink-2">{component.group} ▸ </span>}
             {publicName({ cluster, ...component }, naming.titles)} <span className="note">{cluster}</span>{' '}
             {!clusters.some((each) => each.id === cluster) && (
               <span className="text-suspect-ink">{t('incidents.state.unmonitored')}</span>

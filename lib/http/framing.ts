@@ -2,6 +2,8 @@ import type { RequestOutline } from './request.ts';
 
 /** Pages that other origins may frame. The group captures the panel's name. */
 export const EMBED_PAGE = /^\/embed\/([^/]+)$/;
+/** The same for a status page. The group captures its slug. */
+export const STATUS_PAGE = /^\/status\/([^/]+)$/;
 /** Defines `<quorate-panel>`. It contains no data, so every page may load it. */
 export const ELEMENT_SCRIPT = '/quorate-panel.js';
 const DIRECTIVES =
@@ -10,8 +12,8 @@ const DIRECTIVES =
 const policy = (ancestors: string): string => `${DIRECTIVES}; frame-ancestors ${ancestors}`;
 
 /**
- * The headers that control who may frame a page. Only embed pages can be framed, and only by the configured
- * origins; without a configuration, nothing can be framed. Embed pages omit `x-frame-options`, because it doesn't
+ * The headers that control who may frame a page. Only embeds and status pages can be framed, and only by the allowed
+ * origins; without any, nothing can be framed. These pages omit `x-frame-options`, because it doesn't
  * support a list of origins (CSP Level 3, §6.4.2: `frame-ancestors` replaces it).
  * @param pathname the path as requested
  * @param allowedOrigins null while the engine isn't running
@@ -20,7 +22,7 @@ export const framingHeaders = (
   pathname: string,
   allowedOrigins: readonly string[] | null,
 ): Readonly<Record<string, string>> => {
-  if (!EMBED_PAGE.test(pathname))
+  if (!EMBED_PAGE.test(pathname) && !(STATUS_PAGE.test(pathname) && Boolean(allowedOrigins?.length)))
     return { 'x-frame-options': 'DENY', 'content-security-policy': policy("'none'") };
   const ancestors =
     allowedOrigins === null || allowedOrigins.length === 0 ? "'none'" : allowedOrigins.join(' ');

@@ -53,7 +53,8 @@ test('rejects cross-origin requests to every API route', () => {
   }
   for (const path of links) {
     passes(path, followed); // they lead to a page
-    refuses(path, framed);
+    // The headers of a status page say who may frame it.
+    (path === '/status/{slug}' ? passes : refuses)(path, framed);
   }
 });
 

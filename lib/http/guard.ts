@@ -1,6 +1,6 @@
 import type { LoginSettings } from '#lib/model/rights/principal.ts';
 
-import { ELEMENT_SCRIPT, EMBED_PAGE } from './framing.ts';
+import { ELEMENT_SCRIPT, EMBED_PAGE, STATUS_PAGE } from './framing.ts';
 import type { RequestOutline } from './request.ts';
 import type { ProblemDto } from './schema.ts';
 
@@ -49,7 +49,7 @@ const isForeign = ({ headers }: RequestOutline, external: URL | null): boolean =
 
 /**
  * Whether another site may make this request: it may open our pages in their own tab, as when a user follows a
- * link, and load embeds. `framingHeaders` controls who may frame an embed, and `mayReadEmbed` who may read its
+ * link, and load embeds and status pages. `framingHeaders` controls who may frame an embed, and `mayReadEmbed` who may read its
  * data, which requires an `Origin` header.
  */
 const isOpenToForeigners = (request: RequestOutline): boolean => {
@@ -62,7 +62,7 @@ const isOpenToForeigners = (request: RequestOutline): boolean => {
   if (mode === null) return true; // old browsers don't send it, so this may be a followed link
   const isPrefetch = request.headers.get('sec-purpose')?.includes('prefetch') ?? false;
   const isTab = request.headers.get('sec-fetch-dest') === 'document';
-  return mode === 'navigate' && !isPrefetch && (isTab || EMBED_PAGE.test(path));
+  return mode === 'navigate' && !isPrefetch && (isTab || EMBED_PAGE.test(path) || STATUS_PAGE.test(path));
 };
 
 /**

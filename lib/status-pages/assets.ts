@@ -2,14 +2,20 @@ import { markup } from './markup.ts';
 
 /** The style and the script of a status page. They are part of it, so a visit takes one request. */
 
+const DARK = markup`color-scheme: dark; --ground: #0b1220; --ink: #e9eef6; --note: #8a97a9; --line: #2a364a;
+  --ok: #94edd7; --day: #94edd7; --warn: #f0c81a; --dip: #f0c81a; --down: #ff8473; --planned: #ae8efb`;
+
 export const STYLE = markup`<style>
-:root { color-scheme: light dark; --ground: #fff; --ink: #0b1220; --note: #565f6d; --line: #cdd3db;
+:root { color-scheme: light; --ground: #fff; --ink: #0b1220; --note: #565f6d; --line: #cdd3db;
   --ok: #17649f; --day: #329be3; --warn: #895404; --dip: #c47d12; --down: #95030b; --planned: #1e1470 }
-@media (prefers-color-scheme: dark) { :root { --ground: #0b1220; --ink: #e9eef6; --note: #8a97a9; --line: #2a364a;
-  --ok: #94edd7; --day: #94edd7; --warn: #f0c81a; --dip: #f0c81a; --down: #ff8473; --planned: #ae8efb } }
+@media (prefers-color-scheme: dark) { :root.auto { ${DARK} } }
+:root.dark { ${DARK} }
 * { margin: 0; padding: 0 }
 body { max-width: 760px; margin: auto; padding: clamp(20px, 6vw, 56px) 16px; background: var(--ground); color: var(--ink);
   font: 15px/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
+header { display: flex; flex-wrap: wrap; gap: 8px 16px; align-items: center; margin-bottom: 6px }
+header img { height: 48px; max-width: 240px; padding: 4px; border-radius: 6px; background: #fff; object-fit: contain }
+nav { display: flex; flex-wrap: wrap; gap: 4px 20px; margin-top: 6px }
 h1 { font-size: 26px; line-height: 1.25 }
 h2 { margin: 32px 0 8px; font-size: 17px }
 h3 { font-size: 15px }
@@ -46,6 +52,8 @@ const localize = () => {
 let shown = '';
 const refresh = async () => {
   try {
+    // A sandboxed frame may not read the answer, only learn that there is one.
+    if (origin === 'null') return await fetch(location.href, { mode: 'no-cors' }).then(() => location.reload());
     const response = await fetch(location.href, { signal: AbortSignal.timeout(15000) });
     if (response.status === 404) return location.reload();
     const html = await response.text();

@@ -9,6 +9,15 @@ import { markup, utcText } from './markup.ts';
 
 const MAX_ENTRIES = 100;
 
+/** A name-based UUID (RFC 9562, version 5). @param namespace a UUID */
+const entryId = (namespace: string, name: string): string => {
+  const input = Buffer.concat([Buffer.from(namespace.replaceAll('-', ''), 'hex'), Buffer.from(name)]);
+  const bytes = hash('sha1', input, 'buffer').subarray(0, 16);
+  bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x50, 6);
+  bytes.writeUInt8((bytes.readUInt8(8) & 0x3f) | 0x80, 8);
+  return `urn:uuid:${bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}`;
+};
+
 /**
  * An Atom feed (RFC 4287), with an entry for each written update, and each outage. An outage that has ended is a new entry.
  * @param path of the page. Links are relative, because Quorate's own URL may be an internal one
@@ -22,7 +31,7 @@ export const statusFeed = (
   const t = (code: string, name = ''): string => renderText({ code, params: { name } }, lang);
   const written = status.notices.flatMap(({ id, title, window, components, updates }) =>
     updates.map(({ at, state, text }, i) => ({
-      id: `urn:uuid:${id}#${updates.length - i}`,
+      id: entryId(id, String(updates.length - i)),
       at,
       title: `${t(`status.update.${state}`)}: ${title}`,
       text: [text, window && `${utcText(window.startsAt)} – ${utcText(window.endsAt)}`, components.join(', ')]
@@ -31,10 +40,10 @@ export const statusFeed = (
       href: `${path}#${id}`,
     })),
   );
-  // A new title must not make readers show old outages as new.
-  const storedNames = new Map(status.components.map(({ name }, i) => [name, page.components[i]?.name]));
+  // A new name must not make readers show old outages as new.
+  const clusters = new Map(status.components.map(({ name }, i) => [name, page.components[i]?.cluster]));
   const detected = status.outages.map(({ component, from, to, isPartial }) => ({
-    id: `urn:uuid:${page.id}#${hash('sha1', JSON.stringify([storedNames.get(component), to ?? from]))}`,
+    id: entryId(page.id, JSON.stringify([clusters.get(component), to ?? from])),
     at: to ?? from,
     title: t(`status.feed.${to === null ? 'down' : 'was-down'}${isPartial ? '-partly' : ''}`, component),
     text: `${utcText(from)} – ${to === null ? t('embed.uptime.ongoing') : utcText(to)}`,

@@ -13,6 +13,9 @@ const page: StatusPage = {
   description: '',
   isPublished: true,
   days: 4,
+  showsLostRedundancy: false,
+  logo: null,
+  links: [],
   components: [{ cluster: 'kv', name: 'Shop' }],
 };
 const segments = (

@@ -45,6 +45,9 @@ const phaseOf = ({ window, updates }: Notice, at: Ms): PublicStatus['notices'][n
 const endOf = ({ window, updates }: Notice): Ms =>
   Math.max(...[window?.endsAt ?? [], ...updates.map(({ at }) => at)].flat().map(Date.parse));
 
+const worstState = (components: readonly { readonly state: PublicState }[]): PublicState =>
+  PUBLIC_STATES.find((state) => components.some((each) => each.state === state)) ?? 'unknown';
+
 /** What a page publishes. Only states and times come from what Quorate observed: no text does. */
 export const publicStatus = (
   page: StatusPage,
@@ -61,7 +64,7 @@ export const publicStatus = (
   );
   const segmentsOf = (cluster: string): readonly Segment[] =>
     history.lanes.find(({ subject }) => subject === cluster)?.segments ?? [];
-  const components = page.components.map(({ cluster, name }) => {
+  const components = page.components.map(({ cluster, name, group }) => {
     const segments = segmentsOf(cluster);
     const state = states.get(cluster) ?? 'unknown';
     // An announcement never hides an outage.
@@ -70,6 +73,7 @@ export const publicStatus = (
       current.some(({ window, clusters }) => window !== null && clusters.includes(cluster));
     return {
       name,
+      ...(group ? { group } : {}),
       ...(state === 'partial-outage'
         ? ({ state: 'outage', isPartial: true } as const)
         : { state: isPlanned ? 'maintenance' : state }),
@@ -80,10 +84,11 @@ export const publicStatus = (
       })),
     };
   });
-  const worst = PUBLIC_STATES.find((state) => components.some((each) => each.state === state)) ?? 'unknown';
+  const worst = worstState(components);
   return {
     title: page.title,
     description: page.description,
+    links: page.links,
     state: worst !== 'outage' && current.some(({ window }) => window === null) ? 'incident' : worst,
     components,
     outages: page.components

@@ -64,7 +64,12 @@ export const openStatusPages = (objects: Objects, now: () => Ms) => {
       throw new Problem('conflict', `slug: another page is at /status/${draft.slug}; choose another`, 'slug');
     if (others.length >= MAX_PAGES)
       throw new Problem('conflict', `there are ${MAX_PAGES} status pages already; delete one first`);
-    const saved = { ...draft, ...stamp(before) };
+    const {
+      showsLostRedundancy = before?.showsLostRedundancy ?? false,
+      logo = before?.logo ?? null,
+      links = before?.links ?? [],
+    } = draft;
+    const saved = { ...draft, showsLostRedundancy, logo, links, ...stamp(before) };
     pages.put(saved);
     return saved;
   };

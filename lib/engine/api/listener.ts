@@ -20,6 +20,7 @@ import { holdingBody, SMALL_BODY_BYTES } from '#lib/http/request.ts';
 import { acceptTail } from '#lib/logs/api/loki/web-socket.ts';
 import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
 import { flags } from '#lib/runtime/flags.ts';
+import { statusFramingOrigins } from '#lib/status-pages/api/framing.ts';
 
 import { engineOrNull } from '../handle.ts';
 import { respondDirectly } from './direct.ts';
@@ -53,16 +54,20 @@ const instead = async (request: Request, pathname: string): Promise<Response | n
   return text === null ? null : new Response(text, { status: 503, headers });
 };
 
-/** What every response has. Only pages can be framed. */
-const COMMON_HEADERS = {
-  ...framingHeaders('/api', null),
-  'x-content-type-options': 'nosniff',
-  'referrer-policy': 'same-origin',
-};
+const PROTECTING = { 'x-content-type-options': 'nosniff', 'referrer-policy': 'same-origin' };
+/** What every response has. */
+const COMMON_HEADERS = { ...framingHeaders('/api', null), ...PROTECTING };
+
+/** The same, but allowed sites may frame a status page. */
+const commonFor = (path: string): Readonly<Record<string, string>> =>
+  path.startsWith('/status/')
+    ? { ...framingHeaders(path, statusFramingOrigins(path)), ...PROTECTING }
+    : COMMON_HEADERS;
 
 const headersFor = (request: Request): Readonly<Record<string, string>> => {
+  const common = commonFor(new URL(request.url).pathname);
   const cors = corsHeaders(request);
-  return cors === null ? COMMON_HEADERS : { ...COMMON_HEADERS, ...cors };
+  return cors === null ? common : { ...common, ...cors };
 };
 
 const withHeaders = (request: Request, response: Response): Response => {
@@ -122,11 +127,9 @@ export const respondToApi = (incoming: IncomingMessage, outgoing: ServerResponse
     sendProblem(outgoing, COMMON_HEADERS, new Problem('bad-request', 'write a backslash in a path as %5C'));
     return true;
   }
-  if (respondDirectly(incoming, outgoing, COMMON_HEADERS)) return true;
-  if (
-    !isApiPath(incoming.url.split('?', 1)[0] ?? '') &&
-    (incoming.method === 'GET' || !hasLargeBody(incoming))
-  ) {
+  const path = incoming.url.split('?', 1)[0] ?? '';
+  if (respondDirectly(incoming, outgoing, commonFor(path))) return true;
+  if (!isApiPath(path) && (incoming.method === 'GET' || !hasLargeBody(incoming))) {
     incoming.url = withBasePath(incoming.url);
     return false;
   }

@@ -244,7 +244,7 @@ const target: AddedTarget = {
 };
 const stamp = { id: 'x', version: 1, changedAt: '2026-01-31T12:00:00.000Z' };
 export const pageDraft = { slug: 'x', title: 'x', components: [{ cluster: 'x', name: 'x' }] };
-const statusPage = { ...pageDraft, ...stamp, description: '', isPublished: true, days: 7 };
+const statusPage = { showsLostRedundancy: false, logo: null, links: [], ...pageDraft, ...stamp, description: '', isPublished: true, days: 7 };
 const notice = { ...stamp, page: 'x', title: 'x', clusters: [], window: null, incident: null, updates: [] };
 const embed = {
   id: 'x',

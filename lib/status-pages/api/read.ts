@@ -2,44 +2,29 @@ import 'server-only';
 
 import { LRUCache } from 'lru-cache';
 
-import { maintenanceOf } from '#lib/status/summaries/availability.ts';
 import { within } from '#lib/http/prompt.ts';
-import { effectOf } from '#lib/model/clusters/finding.ts';
-import type { Effect } from '#lib/model/clusters/finding.ts';
 import { publicName } from '#lib/model/clusters/public-name.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { componentState } from '#lib/status-pages/component-state.ts';
 import { readClusters, readStatus } from '#lib/status/read.ts';
-import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { firstDay, publicStatus } from '../public-status.ts';
-import type { ComponentState, Observed } from '../public-status.ts';
+import type { Observed } from '../public-status.ts';
 import type { PublicStatus, StatusPage } from './schema.ts';
 import { live } from './services.ts';
 
 const PATIENCE_MS: Ms = 3000;
-const STATES: Readonly<Record<Effect, ComponentState>> = {
-  'stops-writes': 'outage',
-  'stops-some-writes': 'partial-outage',
-  hides: 'unknown',
-  'harms-data': 'degraded',
-  endangers: 'degraded',
-  slows: 'degraded',
-  weakens: 'degraded',
-  none: 'operational',
-};
 
-/** What the public learns of a cluster. */
-const stateOf = (cluster: ClusterRowDto): ComponentState =>
-  maintenanceOf(cluster, cluster.verdict.level).maintenance === undefined
-    ? STATES[effectOf(cluster.verdict)]
-    : 'maintenance';
-
-const readStates = async (): Promise<Observed['states']> => {
+const readStates = async ({ showsLostRedundancy }: StatusPage): Promise<Observed['states']> => {
   const [{ clusters }, { monitor }] = await Promise.all([
     readClusters({ lang: 'en' }),
     readStatus({ lang: 'en' }),
   ]);
-  return new Map(monitor.isolated === null ? clusters.map((cluster) => [cluster.id, stateOf(cluster)]) : []);
+  return new Map(
+    monitor.isolated === null
+      ? clusters.map((cluster) => [cluster.id, componentState(cluster, showsLostRedundancy)])
+      : [],
+  );
 };
 
 /** Weeks of events take long to read, so they are kept for a while, unless a state changes. */
@@ -73,7 +58,7 @@ const orElse = <T>(read: Promise<T>, fallback: T): Promise<T> =>
 
 /** What a page shows now. What can't be read is unknown: the notices must still appear, and errors may name addresses. */
 export const readPublicStatus = async (page: StatusPage): Promise<PublicStatus> => {
-  const states = await orElse(readStates(), new Map());
+  const states = await orElse(readStates(page), new Map());
   const history = await orElse(readHistory(page, states), { to: 0, lanes: [] });
   const components = page.components.map((each) => ({
     ...each,

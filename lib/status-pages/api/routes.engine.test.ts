@@ -38,6 +38,7 @@ const draft = {
   title: HOSTILE,
   description: HOSTILE,
   isPublished: true,
+  showsLostRedundancy: true,
   components: [
     { cluster: 'billing', name: HOSTILE },
     { cluster: 'exporter-10.77.0.11-9100', name: 'Website' },
@@ -73,6 +74,37 @@ const assertNothingPrivate = async (): Promise<void> => {
   }
 };
 
+test('a lost member is published only if that was chosen, and a program that doesn’t know the newer fields keeps them', async () => {
+  const { showsLostRedundancy: _chosen, ...former } = { ...draft, slug: 'new' };
+  const created = await succeed(root, PageSchema, 'POST /api/status-pages', { body: former });
+  const state = async () =>
+    (await succeed(send, PublicStatusSchema, 'GET /status/new/data')).components[0]?.state;
+  assert.equal((await shown()).components[0]?.state, 'degraded');
+  assert.equal(await state(), 'operational');
+  const path = `/api/status-pages/${created.id}`;
+  const newer = {
+    showsLostRedundancy: true,
+    logo: `data:image/svg+xml;base64,${btoa('<svg xmlns="http://www.w3.org/2000/svg"/>')}`,
+    links: [{ text: HOSTILE, url: 'https://example.com/?a="b"' }],
+  };
+  await succeed(root, PageSchema, `PUT ${path}`, { body: { ...former, ...newer }, version: 1 });
+  assert.partialDeepStrictEqual(
+    await succeed(root, PageSchema, `PUT ${path}`, { body: former, version: 2 }),
+    newer,
+  );
+  assert.equal(await state(), 'degraded');
+  assert.match(
+    await (await get('/status/new')).text(),
+    /href="https:\/\/example.com\/\?a=&quot;b&quot;"[^>]*>&lt;\/title/,
+  );
+  await root(`DELETE ${path}`, { version: 3 });
+});
+
+test('a page that was stored before that choice existed publishes a lost member', () => {
+  const { showsLostRedundancy: _chosen, logo: _logo, links: _links, ...stored } = page;
+  assert.equal(PageSchema.parse(stored).showsLostRedundancy, true);
+});
+
 test('no response has an address, an internal name or a note, and what was written stays text', async () => {
   const incident = await pathFor(root, '/api/incidents/{incident}', 'billing');
   await succeed(root, z.unknown(), `POST ${incident}/notes`, { body: { note: MARKER } });
@@ -91,6 +123,47 @@ test('no response has an address, an internal name or a note, and what was writt
     async () => (await shown()).components[0]?.state === 'maintenance',
   );
   await assertNothingPrivate();
+});
+
+test('allowed sites may frame a published page, and nothing else of it', async () => {
+  const framing = async (path: string) => {
+    const { headers } = await get(path);
+    return [
+      headers.get('x-frame-options'),
+      /frame-ancestors (.*)/.exec(headers.get('content-security-policy') ?? '')?.[1],
+    ];
+  };
+  const DENIED = ['DENY', "'none'"];
+  assert.deepEqual(await framing('/status/acme'), DENIED);
+  await succeed(root, z.unknown(), 'POST /api/embed-sites', { body: { origin: 'shop.example.com' } });
+  assert.deepEqual(await framing('/status/acme?lang=zh'), [null, 'https://shop.example.com']);
+  for (const path of ['/status/other', '/status/acme/data', `/api/status-pages/${page.id}/preview`])
+    assert.deepEqual(await framing(path), DENIED, path);
+});
+
+test('each entry of the feed has a UUID of its own, which outlasts a new name', async () => {
+  const other = await succeed(root, PageSchema, 'POST /api/status-pages', {
+    body: { ...draft, slug: 'feed' },
+  });
+  const updates = ['investigating', 'identified'].map((state) => ({ state, text: state }));
+  await succeed(root, NoticeSchema, 'POST /api/status-notices', {
+    body: { ...notice, page: other.id, updates },
+  });
+  const idsOf = async () =>
+    [...(await (await get('/status/feed/feed')).text()).matchAll(/<entry><id>(.*?)</g)].map(
+      ([, each]) => each,
+    );
+  const ids = await idsOf();
+  assert.equal(new Set(ids).size, 3);
+  for (const each of ids)
+    assert.match(each ?? '', /^urn:uuid:[\da-f]{8}-[\da-f]{4}-5[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
+  const components = draft.components.toReversed().map((each, i) => ({ ...each, name: `System ${i}` }));
+  await succeed(root, PageSchema, `PUT /api/status-pages/${other.id}`, {
+    body: { ...other, components },
+    version: 1,
+  });
+  assert.deepEqual(await idsOf(), ids);
+  await root(`DELETE /api/status-pages/${other.id}`, { version: 2 });
 });
 
 test('what can’t be read is unknown, without its error, and updates still appear at once', async (t) => {
@@ -126,6 +199,22 @@ test('invalid pages and notices are refused with the reason', async () => {
       /name: can’t be empty/,
     ],
     ['POST /api/status-pages', { ...draft, components: [...draft.components, ...draft.components] }, /once/],
+    [
+      'POST /api/status-pages',
+      { ...draft, links: [{ text: 'x', url: 'javascript:alert(1)' }] },
+      /links.0.url: begin it with/,
+    ],
+    ['POST /api/status-pages', { ...draft, logo: 'https://example.com/logo.png' }, /logo: send a PNG/],
+    [
+      'POST /api/status-pages',
+      { ...draft, logo: `data:image/png;base64,${btoa('<html>')}` },
+      /logo: send a PNG/,
+    ],
+    [
+      'POST /api/status-pages',
+      { ...draft, logo: `data:image/gif;base64,${btoa('GIF8'.repeat(8000))}` },
+      /at most 29 kB/,
+    ],
     ['POST /api/status-notices', { ...notice, page: 'x' }, /no status page/],
     ['POST /api/status-notices', { ...notice, clusters: ['orders'] }, /isn’t on this page/],
     ['POST /api/status-notices', { ...notice, window }, /must end after/],

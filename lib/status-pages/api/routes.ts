@@ -4,18 +4,20 @@ import { z } from 'zod';
 
 import { Problem } from '#lib/http/problem.ts';
 import { publicRoute } from '#lib/http/public-read.ts';
-import { LANG } from '#lib/http/query.ts';
-import { langOf } from '#lib/http/request.ts';
+import { LANG, text } from '#lib/http/query.ts';
+import { langOf, queryOf } from '#lib/http/request.ts';
 import type { RequestOutline } from '#lib/http/request.ts';
 import { cachedBody } from '#lib/http/response-cache.ts';
 import { route } from '#lib/http/route.ts';
 import type { SharedBody } from '#lib/http/shared-body.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
+import type { Theme } from '#lib/status-pages/html.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
 
 import { statusFeed } from '../feed.ts';
-import { statusHtml } from '../html.ts';
+import { statusHtml, THEMES } from '../html.ts';
+import { publishedAt } from './framing.ts';
 import { readPublicStatus } from './read.ts';
 import {
   NoticeDraftSchema,
@@ -35,13 +37,13 @@ const TYPES = {
 } as const;
 type Format = keyof typeof TYPES;
 
-const bodyOf = (page: StatusPage, format: Format, lang: Lang): Promise<SharedBody> =>
-  cachedBody(['status', page.id, live().statusPages.revision(), lang], TYPES[format], async () => {
+const bodyOf = (page: StatusPage, format: Format, lang: Lang, theme: Theme = 'auto'): Promise<SharedBody> =>
+  cachedBody(['status', page.id, live().statusPages.revision(), lang, theme], TYPES[format], async () => {
     const status = await readPublicStatus(page);
     const path = withBasePath(`/status/${page.slug}`);
     if (format === 'data') return JSON.stringify(status);
     return format === 'html'
-      ? statusHtml(status, lang, path, Date.now())
+      ? statusHtml(status, { lang, theme, logo: page.logo }, path, Date.now())
       : statusFeed(status, lang, path, page);
   });
 
@@ -49,11 +51,10 @@ const bodyOf = (page: StatusPage, format: Format, lang: Lang): Promise<SharedBod
 const published =
   (format: Format) =>
   (request: RequestOutline, { slug }: { readonly slug: string }): Promise<SharedBody> => {
-    const page = live()
-      .statusPages.pages()
-      .find((each) => each.slug === slug && each.isPublished);
+    const page = publishedAt(slug);
     if (page === undefined) throw new Problem('not-found', 'no status page is published at this address');
-    return bodyOf(page, format, langOf(request));
+    const theme = THEMES.find((each) => format === 'html' && each === queryOf(request).get('theme'));
+    return bodyOf(page, format, langOf(request), theme);
   };
 
 /** A cluster that is on the page may stay after its removal. @throws Problem if a new one isn't monitored */
@@ -144,7 +145,7 @@ export const statusPageRoutes = [
   publicRoute('/status/{slug}', {
     summary: 'A published status page',
     access: 'open',
-    query: LANG,
+    query: { ...LANG, theme: text('light or dark; absent: that of the visitor’s browser') },
     answer: 'text/html',
     handle: published('html'),
   }),

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 
 import { instant } from '#lib/http/schema.ts';
+import { isImageUrl } from '#lib/model/image-url.ts';
+import { MAX_LINKS, MAX_LOGO } from '#lib/model/status-page-limits.ts';
 
 /** Schemas of `/api/status-pages`, `/api/status-notices` and `/status/<page>/data`. */
 
@@ -8,6 +10,24 @@ const line = z.string().trim().min(1, 'can’t be empty').max(200);
 const time = z.iso.datetime({ offset: true });
 const areDistinct = (texts: readonly string[]): boolean => new Set(texts).size === texts.length;
 
+const link = z.object({
+  text: line,
+  url: z
+    .string()
+    .trim()
+    .max(2000)
+    .refine(
+      (url) => /^(?:https?:\/\/|mailto:)\S+$/i.test(url) && URL.canParse(url),
+      'begin it with https://, http:// or mailto:, as in https://example.com/help',
+    ),
+});
+const logo = z
+  .string()
+  .max(MAX_LOGO, 'use a file of at most 29 kB')
+  .refine(isImageUrl, 'send a PNG, JPEG, GIF, WebP or SVG file as a URL such as data:image/png;base64,…')
+  .nullable();
+
+/** A change without one of its optional fields keeps that field. */
 export const PageDraftSchema = z.object({
   /** The page is at `/status/<slug>`. */
   slug: z
@@ -18,7 +38,13 @@ export const PageDraftSchema = z.object({
   isPublished: z.boolean().default(false),
   /** How many days of history it shows. */
   days: z.int().min(1).max(90).default(14),
-  /** Clusters and checks by their id, each with the name that the public sees. */
+  /** Whether a failure that clients don't notice, such as that of one follower, is published. A new page doesn't. */
+  showsLostRedundancy: z.boolean().optional(),
+  /** A `data:` URL; null: none. */
+  logo: logo.optional(),
+  /** They stand at the top of the page. */
+  links: z.array(link).max(MAX_LINKS).optional(),
+  /** Clusters and checks by their id, in the order of the page, each with the name that the public sees. */
   components: z
     .array(
       z.object({
@@ -26,6 +52,8 @@ export const PageDraftSchema = z.object({
         name: line,
         /** Whether its title replaces the name while it has one. Absent: only if the name is its id. */
         followsTitle: z.boolean().optional(),
+        /** The heading that it stands under. Absent or empty: none. */
+        group: z.string().trim().max(200).optional(),
       }),
     )
     .min(1, 'choose at least one cluster or check')
@@ -37,7 +65,13 @@ export type PageDraft = z.output<typeof PageDraftSchema>;
 
 const stored = { id: z.string(), version: z.int(), changedAt: instant };
 
-export const PageSchema = PageDraftSchema.extend(stored);
+export const PageSchema = PageDraftSchema.extend({
+  ...stored,
+  // Pages that were stored without this choice have always published it.
+  showsLostRedundancy: z.boolean().default(true),
+  logo: logo.default(null),
+  links: z.array(link).default([]),
+});
 export type StatusPage = z.output<typeof PageSchema>;
 
 export const INCIDENT_STATES = ['investigating', 'identified', 'monitoring', 'resolved'] as const;
@@ -82,11 +116,13 @@ const isPartial = z.literal(true).optional();
 export const PublicStatusSchema = z.object({
   title: z.string(),
   description: z.string(),
+  links: z.array(z.object({ text: z.string(), url: z.string() })),
   /** `incident`: a notice is open, but nothing that Quorate monitors is worse. */
   state: z.enum([...PUBLIC_STATES, 'incident']),
   components: z.array(
     z.object({
       name: z.string(),
+      group: z.string().optional(),
       state: z.enum(PUBLIC_STATES),
       isPartial,
       uptimePercent,

@@ -1,10 +1,10 @@
+import type { EmbedServices } from '#lib/embeds/api/services.ts';
 import { runningServices } from '#lib/http/services.ts';
-import type { StatusServices } from '#lib/status/services.ts';
 
 import type { StatusPages } from '../status-pages.ts';
 
 /** What status pages need of the running engine. */
-export interface StatusPageServices extends StatusServices {
+export interface StatusPageServices extends EmbedServices {
   readonly statusPages: StatusPages;
 }
 

@@ -1,0 +1,112 @@
+import { ArrowDown, ArrowUp } from 'lucide-react';
+import { useId } from 'react';
+
+import { Button } from '#components/marks/button.tsx';
+import { Choice } from '#components/marks/choice.tsx';
+import { Field } from '#components/marks/field.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { followsTitle, publicName } from '#lib/model/clusters/public-name.ts';
+import type { Titles } from '#lib/model/titles.ts';
+import { titleIn } from '#lib/model/titles.ts';
+import type { PageDraft } from '#lib/status-pages/api/schema.ts';
+
+type Components = PageDraft['components'];
+
+const MOVES = [
+  [-1, 'status.move-up', ArrowUp],
+  [1, 'status.move-down', ArrowDown],
+] as const;
+
+/** An id with an address or a port in it isn't proposed as a public name. */
+const proposedName = (id: string, titles: Titles): string =>
+  titleIn(titles, 'cluster', id) ?? (/\.|\d\d/.test(id) ? '' : id);
+
+/** The clusters and checks of a page in their order, each with its public name and its group. */
+export const ComponentFields = ({
+  chosen,
+  onChange,
+}: {
+  chosen: Components;
+  onChange: (chosen: Components) => void;
+}) => {
+  const t = useTranslations();
+  const nameOf = useNameOf();
+  const groups = useId();
+  const {
+    clusters,
+    naming: { titles },
+  } = useSnapshot();
+  const named = (cluster: string, name: string): Components[number] => ({
+    cluster,
+    name,
+    followsTitle: name === nameOf('cluster', cluster),
+  });
+  const others = clusters
+    .filter(({ id }) => !chosen.some(({ cluster }) => cluster === id))
+    .toSorted((a, b) => nameOf('cluster', a.id).localeCompare(nameOf('cluster', b.id)));
+  return (
+    <>
+      {chosen.map((component, i) => (
+        <div
+          key={component.cluster}
+          className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-2 border-t border-line pt-2 wrap-anywhere"
+        >
+          <div className="col-span-2">
+            {' '}
+            <Field label={t('status.public-name', { name: component.cluster })}>
+              <input
+                className="field"
+                required
+                maxLength={200}
+                value={publicName(component, titles)}
+                onChange={({ target }) =>
+                  onChange(chosen.with(i, { ...component, ...named(component.cluster, target.value) }))
+                }
+              />
+            </Field>
+            {followsTitle(component) && <p className="note">{t('status.follows-title')}</p>}
+          </div>
+          <Field label={t('status.group')}>
+            <input
+              className="field"
+              list={groups}
+              maxLength={200}
+              value={component.group ?? ''}
+              onChange={({ target }) => onChange(chosen.with(i, { ...component, group: target.value }))}
+            />
+          </Field>
+          <span className="flex gap-1">
+            {MOVES.map(([by, code, Icon]) => (
+              <Button
+                key={by}
+                aria-label={t(code, { name: component.cluster })}
+                disabled={chosen[i + by] === undefined}
+                onClick={() => onChange(chosen.toSpliced(i, 1).toSpliced(i + by, 0, component))}
+              >
+                <Icon size={14} aria-hidden="true" />
+              </Button>
+            ))}
+            <Button
+              aria-label={`${t('ui.watch.remove')} ${nameOf('cluster', component.cluster)}`}
+              onClick={() => onChange(chosen.toSpliced(i, 1))}
+            >
+              {t('ui.watch.remove')}
+            </Button>
+          </span>
+        </div>
+      ))}
+      <datalist id={groups}>
+        {[...new Set(chosen.map(({ group }) => group))].map(
+          (group) => group && <option key={group}>{group}</option>,
+        )}
+      </datalist>
+      <Choice
+        label={t('status.add')}
+        value=""
+        options={[['', '…'], ...others.map(({ id }) => [id, nameOf('cluster', id)] as const)]}
+        onChange={(cluster) => onChange([...chosen, named(cluster, proposedName(cluster, titles))])}
+      />
+    </>
+  );
+};

@@ -53,6 +53,7 @@ const PROOFS: Readonly<
     needsKafka: true,
   },
   'page-cost': { args: ['bench/page-cost.ts'], isMarkdown: true },
+  'outage-pages': { args: ['--conditions=react-server', 'bench/outage-pages.ts'], isMarkdown: true },
   viewers: { args: ['bench/viewers.ts'], isMarkdown: true },
   'heavy-queries': { args: ['--conditions=react-server', 'bench/heavy-queries.ts'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },

@@ -69,7 +69,7 @@ test('what is wrong is shown until the cluster is healthy again, or for as long 
   const diagnosis: DiagnosisStatus = {
     since: AT - 5000,
     nodes: ['x'],
-    news: [{ code: 'embed.leaderless', params: { name: 'kv' } }],
+    news: [{ code: 'ui.heading.one-well', params: { name: 'kv' } }],
     next: null,
   };
   for (const level of LEVELS)
@@ -86,7 +86,7 @@ test('what is wrong is shown until the cluster is healthy again, or for as long 
           verdict.diagnosis.news[0]?.text,
           verdict.diagnosis.isQuiet,
         ],
-        isShown ? [iso(AT - 5000), 'kv has no leader.', isQuiet === true] : null,
+        isShown ? [iso(AT - 5000), 'kv is healthy.', isQuiet === true] : null,
         `${level} ${isQuiet}`,
       );
     }
@@ -177,13 +177,13 @@ test('an event leaves out the state that is stored with it, which the API has el
     actor: null,
     cluster: 'kv',
     node: 'x',
-    title: { code: 'embed.leaderless', params: { name: 'kv' } },
+    title: { code: 'ui.heading.one-well', params: { name: 'kv' } },
     detail: { status: { members: [] }, alerts: ['a'], term: 5 },
   };
   assert.deepEqual(eventDto(event, 'en'), {
     ...event,
     at: iso(AT),
-    title: { ...event.title, text: 'kv has no leader.' },
+    title: { ...event.title, text: 'kv is healthy.' },
     detail: { term: 5 },
   });
 });

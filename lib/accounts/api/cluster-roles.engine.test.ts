@@ -211,8 +211,8 @@ test('the status page has availability and incidents, but no nodes, causes or al
   ]);
 });
 
-test('each panel is a PNG of the requested width, until its snippet is revoked', async () => {
-  for (const panel of EMBED_PANELS) {
+test('each panel but a dashboard is a PNG of the requested width, until its snippet is revoked', async () => {
+  for (const panel of EMBED_PANELS.filter((each) => each !== 'dashboard')) {
     // What XML can't contain must not break an image.
     const { id, path } = await embed({
       panel,

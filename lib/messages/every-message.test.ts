@@ -90,7 +90,6 @@ test('an unknown value is a question mark in every message', () => {
 const SEVERAL = new Set([
   'alerts.more',
   'cause.zone-outage',
-  'embed.contested',
   'incidents.cut',
   'incidents.events-cut',
   'incident.place',

@@ -47,6 +47,6 @@ test('names the leader of a system without terms, without a placeholder for the 
     renderText({ code, params }, lang).replaceAll(/[\u2066-\u2069]/g, '');
   assert.equal(write('leader.elected', 'en'), 'nats-1 became leader of events.');
   assert.equal(write('consensus.leads', 'en'), 'nats-1 is the leader, recognized by 3 of 3 members.');
-  for (const code of ['leader.elected', 'leader.lost', 'consensus.leads', 'embed.leads'])
+  for (const code of ['leader.elected', 'leader.lost', 'consensus.leads'])
     assert.doesNotMatch(write(code, 'zh'), /\?|（|\uE000/);
 });

@@ -232,10 +232,18 @@ notify:
           page.locator('iframe').nth(place).contentFrame().getByTestId('snapshot-age'),
         ).toContainText(' ago');
       await saveScreenshot(page, 'sub-path embeds');
+      const panels = [{ kind: 'quorum', title: '', width: 12, cluster: 'kv' }];
+      const { id: dashboard } = await post('/api/dashboards', { name: 'Embedded', panels });
+      const contents: Record<string, object> = {
+        chart: { query: 'up' },
+        overview: {},
+        dashboard: { dashboard },
+      };
       for (const panel of EMBED_PANELS) {
-        const content = panel === 'chart' ? { query: 'up' } : panel === 'overview' ? {} : { cluster: 'kv' };
+        const content = contents[panel] ?? { cluster: 'kv' };
         await page.goto(url + (await post('/api/embeds', { panel, ...content })).path);
         await expect(page.getByTestId('panel').first()).toBeVisible();
+        if (panel === 'dashboard') await expect(page.getByTestId('sentence').last()).toContainText('kv');
         expect.soft(await wrongLinks(page), panel).toEqual([]);
       }
     });

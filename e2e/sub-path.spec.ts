@@ -160,6 +160,7 @@ notify:
       const examples: Record<string, string | undefined> = {
         cluster: 'kv',
         node: 'kv-1',
+        check: 'kv', // leads on to the page of that cluster
         host: 'host-a',
         incident: '1',
         rule: 'ready-NodeDown',

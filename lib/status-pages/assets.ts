@@ -51,10 +51,11 @@ const localize = () => {
 };
 let shown = '';
 const refresh = async () => {
+  const signal = AbortSignal.timeout(15000);
   try {
     // A sandboxed frame may not read the answer, only learn that there is one.
-    if (origin === 'null') return await fetch(location.href, { mode: 'no-cors' }).then(() => location.reload());
-    const response = await fetch(location.href, { signal: AbortSignal.timeout(15000) });
+    if (origin === 'null') return await fetch(location.href, { mode: 'no-cors', signal }).then(() => location.reload());
+    const response = await fetch(location.href, { signal });
     if (response.status === 404) return location.reload();
     const html = await response.text();
     const main = new DOMParser().parseFromString(html, 'text/html').querySelector('main#status');

@@ -20,7 +20,7 @@ const MAX_ROWS = 50;
 const MAX_FOLDED = 1000;
 
 /** The current alerts, the history of all in the range, and the headline of their page. */
-const readAll = async (options: EmbedOptions) => {
+const readAll = async (options: EmbedOptions, panel: 'alerts' | 'timeline') => {
   const cluster = options.cluster === null ? null : (await rowOf(options)).id;
   const { lang, at: past, rangeMs } = options;
   const [listing, { nodes }, incidents] = await Promise.all([
@@ -30,7 +30,15 @@ const readAll = async (options: EmbedOptions) => {
     cluster === null ? incidentsFor(options) : [],
   ]);
   const to = Date.parse(listing.at);
-  const timeline = await readTimeline({ from: to - rangeMs, to, cluster, node: null, kinds: ['alert'] });
+  // The listing finds a cluster's alerts by more labels than the timeline does, and picks its own lanes.
+  const scope = panel === 'alerts' ? null : cluster;
+  const timeline = await readTimeline({
+    from: to - rangeMs,
+    to,
+    cluster: scope,
+    node: null,
+    kinds: ['alert'],
+  });
   const rowsOf = (lanes: readonly AlertLane[], isWhole: boolean): EmbedOf<'alerts'>['rows'] =>
     alertRows(lanes, (id) => (isWhole ? nodes.get(id)?.status : undefined))
       .slice(0, MAX_ROWS)
@@ -62,7 +70,7 @@ const readAll = async (options: EmbedOptions) => {
 
 /** The current alerts, each with its history. */
 export const readCurrentAlerts = async (options: EmbedOptions): Promise<EmbedOf<'alerts'>> => {
-  const { listing, timeline, lanes, rowsOf, common } = await readAll(options);
+  const { listing, timeline, lanes, rowsOf, common } = await readAll(options, 'alerts');
   const { resolved: _resolved, ...counts } = listing.counts;
   const bands = new Map(lanes.map((lane) => [lane.id, lane.bands]));
   const current = listing.alerts.map((alert) => ({
@@ -96,7 +104,7 @@ const isCritical = (alert: AlertLane): boolean => isFiring(alert) && alert.sever
 
 /** The alerts of the panel's range, resolved and silenced ones included. */
 export const readAlertTimeline = async (options: EmbedOptions): Promise<EmbedOf<'timeline'>> => {
-  const { timeline, lanes, rowsOf, common } = await readAll(options);
+  const { timeline, lanes, rowsOf, common } = await readAll(options, 'timeline');
   const fired = lanes.filter(({ bands }) => bands.some(({ state }) => state !== 'pending'));
   const segments = new Map(timeline.lanes.map((lane) => [lane.subject, lane.segments]));
   return {

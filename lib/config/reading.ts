@@ -2,6 +2,7 @@ import { Document, isMap, isPair, isScalar, isSeq, LineCounter, Scalar, visit } 
 import type { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml/limits.ts';
 import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml/place.ts';
 
@@ -144,6 +145,8 @@ export interface Reading {
   readonly places: Places;
   readonly access: AccessReader;
   readonly inertKeys: InertKeys;
+  /** When the file is read. */
+  readonly now: Ms;
   /** The hosts of receivers, which may be in another file. */
   readonly hosts: (PlacedHost & { readonly places: Places })[];
 }
@@ -166,6 +169,7 @@ export const createReading = (
     access: accessFor((at, message) => problems.push(places(at, message))),
     hosts: [],
     inertKeys,
+    now: Date.now(),
     writtenAt: (path) => valueAt(settings, path),
   };
 };

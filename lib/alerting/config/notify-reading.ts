@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 
 import type { AccessReader, Path } from '#lib/config/access.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /** Reports a problem at a path in the file. */
 export type Report = (path: Path, message: string) => void;
@@ -8,6 +9,7 @@ export type Report = (path: Path, message: string) => void;
 /** What reading the `notify` block needs and reports. */
 export interface NotifyReading {
   readonly access: AccessReader;
+  readonly now: Ms;
   readonly problem: Report;
   readonly warn: Report;
   /** Reports what keeps messages from going out as written. It fails `check-config`, but the server starts. */

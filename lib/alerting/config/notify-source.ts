@@ -22,8 +22,9 @@ export const isAlertmanagerConfig = (document: Document): boolean =>
   ['route', 'receivers'].some((key) => document.has(key)) &&
   !['notify', 'scrape_configs', 'clusters', 'heartbeats'].some((key) => document.has(key));
 
-const notifyReading = ({ access, problems, warnings, hosts, places }: Reading): NotifyReading => ({
+const notifyReading = ({ access, now, problems, warnings, hosts, places }: Reading): NotifyReading => ({
   access,
+  now,
   problem: (at, message) => problems.push(places(at, message)),
   warn: (at, message) => warnings.push(places(at, message)),
   fault: (at, message) => warnings.push({ ...places(at, message), failsCheck: true }),

@@ -11,6 +11,7 @@ import { RESOLVE_TIMEOUT_MS } from './notify-keys.ts';
 import type { InhibitRuleKeys, NotifyKeys, RotationKeys, RouteKeys } from './notify-keys.ts';
 import { warnOfUnused } from './notify-reading.ts';
 import type { NotifyReading, Report } from './notify-reading.ts';
+import { checkTimeInterval } from './time-interval-checks.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -181,6 +182,12 @@ const checkRoutes = (
       [...path, 'receiver'],
       `this route notifies nobody: receiver ${receiver.name} has only ${receiver.leftOut.join(' and ')}, which can’t be used; give it an entry that works, or name another receiver`,
     );
+  const { active_time_intervals: active, mute_time_intervals: muted } = keys;
+  if (active.length > 0 && active.every((name) => muted.includes(name)))
+    reading.fault(
+      [...path, 'mute_time_intervals'],
+      'this route never notifies: it is muted whenever it is active',
+    );
   keys.routes?.forEach((child, index) => checkRoutes(child, receivers, [...path, 'routes', index], reading));
 };
 
@@ -206,6 +213,7 @@ export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading): NotifyCo
     keys[key].forEach(({ name, time_intervals: each }, index) => {
       if (intervals.has(name))
         problem(['notify', key, index], `time interval ${name} is defined twice; give each its own name`);
+      checkTimeInterval(name, each, ['notify', key, index], reading);
       intervals.set(
         name,
         each.map((interval) => ({ ...interval, name })),

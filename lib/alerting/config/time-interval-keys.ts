@@ -71,20 +71,33 @@ export const location = z
   .transform((name) => (name === 'Local' ? LOCAL : name))
   .pipe(timeZone);
 
+export interface WrittenInterval extends TimeInterval {
+  /** The keys that have an empty list; absent: none. */
+  readonly emptyKeys?: readonly string[];
+}
+
 const timeInterval = z
   .strictObject({
-    times: z.array(timeRange).default([]),
-    weekdays: z.array(range(WEEKDAY)).default([]),
-    days_of_month: z.array(range(DAY)).default([]),
-    months: z.array(range(MONTH)).default([]),
-    years: z.array(range(YEAR)).default([]),
+    times: z.array(timeRange).optional(),
+    weekdays: z.array(range(WEEKDAY)).optional(),
+    days_of_month: z.array(range(DAY)).optional(),
+    months: z.array(range(MONTH)).optional(),
+    years: z.array(range(YEAR)).optional(),
     location,
   })
-  .transform(({ days_of_month: daysOfMonth, location: zone, ...others }): TimeInterval => ({
-    ...others,
-    daysOfMonth,
-    timeZone: zone,
-  }));
+  .transform(({ location: zone, ...lists }): WrittenInterval => {
+    const { times = [], weekdays = [], days_of_month: daysOfMonth = [], months = [], years = [] } = lists;
+    const emptyKeys = Object.entries(lists).flatMap(([key, list]) => (list?.length === 0 ? key : []));
+    return {
+      times,
+      weekdays,
+      daysOfMonth,
+      months,
+      years,
+      timeZone: zone,
+      ...(emptyKeys.length > 0 && { emptyKeys }),
+    };
+  });
 
 /** The named intervals that routes refer to. */
 export const timeIntervals = z

@@ -27,10 +27,12 @@ export interface TimeInterval {
   readonly timeZone: string;
 }
 
+type LocalDate = Pick<LocalTime, 'year' | 'month' | 'day' | 'weekday'>;
+
 const isIn = (ranges: readonly Range[], value: number): boolean =>
   ranges.length === 0 || ranges.some(({ from, to }) => value >= from && value <= to);
 
-const isDayIn = (ranges: readonly Range[], { day, month, year }: LocalTime): boolean => {
+const isDayIn = (ranges: readonly Range[], { day, month, year }: LocalDate): boolean => {
   const days = new Date(Date.UTC(year, month, 0)).getUTCDate();
   const dayOf = (value: number): number => (value < 0 ? days + value + 1 : value);
   return isIn(
@@ -39,18 +41,20 @@ const isDayIn = (ranges: readonly Range[], { day, month, year }: LocalTime): boo
   );
 };
 
+/** Whether an interval includes a date, at whatever times. */
+export const isOnDate = (
+  { weekdays, daysOfMonth, months, years }: Omit<TimeInterval, 'times' | 'timeZone'>,
+  date: LocalDate,
+): boolean =>
+  isIn(years, date.year) &&
+  isIn(months, date.month) &&
+  isIn(weekdays, date.weekday) &&
+  isDayIn(daysOfMonth, date);
+
 /** Whether a time is in at least one of the intervals. */
 export const isWithin = (intervals: readonly TimeInterval[], at: Ms): boolean =>
-  intervals.some(({ times, weekdays, daysOfMonth, months, years, timeZone }) => {
-    const local = localTime(at, timeZone);
-    return (
-      isIn(
-        times.map(({ from, to }) => ({ from, to: to - 1 })),
-        local.minute,
-      ) &&
-      isIn(weekdays, local.weekday) &&
-      isDayIn(daysOfMonth, local) &&
-      isIn(months, local.month) &&
-      isIn(years, local.year)
-    );
+  intervals.some((interval) => {
+    const local = localTime(at, interval.timeZone);
+    const times = interval.times.map(({ from, to }) => ({ from, to: to - 1 }));
+    return isIn(times, local.minute) && isOnDate(interval, local);
   });

@@ -5,6 +5,7 @@ import { NameField } from '#components/incidents/name-field.tsx';
 import { keepName } from '#components/incidents/reader-name.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
+import { LocalTimeInput } from '#components/marks/local-time-input.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { labelText } from '#components/rules/label-text.ts';
 import { Overlay } from '#components/shell/dialog.tsx';
@@ -86,9 +87,8 @@ const EndField = ({
         textOf={(each) => t(`silences.for.${each}`)}
       />
       {span === 'until' && (
-        <input
+        <LocalTimeInput
           className="select"
-          type="datetime-local"
           step="1"
           required
           aria-label={t('silences.until')}
@@ -164,9 +164,8 @@ const SilenceForm = ({
       <EndField span={span} until={until} onSpan={setSpan} onUntil={setUntil} />
       {silence?.state !== 'active' && (
         <Field label={t('silences.start')}>
-          <input
+          <LocalTimeInput
             className="field"
-            type="datetime-local"
             step="1"
             value={start}
             onChange={(event) => setStart(event.target.value)}

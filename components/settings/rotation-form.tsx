@@ -2,6 +2,7 @@ import { useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
+import { LocalTimeInput } from '#components/marks/local-time-input.tsx';
 import { Segments } from '#components/marks/segments.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -58,10 +59,9 @@ const Overrides = ({
             onChange={(event) => edit(i, { receiver: event.target.value })}
           />
           {(['from', 'to'] as const).map((end) => (
-            <input
+            <LocalTimeInput
               key={end}
               className="select"
-              type="datetime-local"
               required
               aria-label={t(`ui.rotation.${end}`)}
               value={{ from, to }[end]}

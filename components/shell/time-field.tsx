@@ -42,7 +42,7 @@ const Exact = ({ onGo }: { onGo: (at: number) => void }) => {
       }}
     >
       <label className="note" htmlFor="exact-instant">
-        {t('ui.time.exact')}
+        {t('ui.time.exact')} · {Intl.DateTimeFormat().resolvedOptions().timeZone}
       </label>
       <span className="flex gap-2">
         <input

@@ -2,6 +2,7 @@ import { useState } from 'react';
 
 import { Choice } from '#components/marks/choice.tsx';
 import { Field } from '#components/marks/field.tsx';
+import { LocalTimeInput } from '#components/marks/local-time-input.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
@@ -143,8 +144,7 @@ export const NoticeForm = ({
       {isMaintenance &&
         (['startsAt', 'endsAt'] as const).map((end) => (
           <Field key={end} label={t(end === 'startsAt' ? 'status.starts' : 'status.ends')}>
-            <input
-              type="datetime-local"
+            <LocalTimeInput
               className="field"
               required
               value={times[end]}

@@ -71,11 +71,15 @@ const Help = ({ open, onClose }: { open: boolean; onClose: () => void }) => {
   const t = useTranslations();
   return (
     <LazyOverlay open={open} onClose={onClose} title={t('ui.keys.title')} shape="pop">
-      <dl className="mt-2 grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
+      <dl className="mt-2 grid grid-cols-2 gap-x-4 gap-y-2">
         {KEYS.map(([keys, code]) => (
           <div key={keys} className="contents">
-            <dt>
-              <span className="kbd">{keys}</span>
+            <dt className="flex flex-wrap content-start gap-1">
+              {keys.split(' · ').map((key) => (
+                <span key={key} className="kbd">
+                  {key}
+                </span>
+              ))}
             </dt>
             <dd className="text-ink-2">{t(code)}</dd>
           </div>

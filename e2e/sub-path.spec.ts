@@ -5,7 +5,6 @@ import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import Provider from 'oidc-provider';
 import { WebSocket } from 'ws';
 
 import { noNginx, startNginx } from '#bench/harness/nginx.ts';
@@ -13,6 +12,7 @@ import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { startProvider } from '#lib/accounts/testdata/provider.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { outage } from '#lib/engine/testdata/outage.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
@@ -48,24 +48,6 @@ test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const running: { stop(): Promise<unknown> }[] = [];
 test.afterEach(() => Promise.all(running.splice(0).map((each) => each.stop())));
 
-/** An OpenID provider that logs everybody in as Ben. */
-const startProvider = async (callback: string) => {
-  const server = await serve(async (request, response) => {
-    if (request.url?.startsWith('/interaction') !== true) return provider.callback()(request, response);
-    const grant = new provider.Grant({ clientId: 'quorate', accountId: 'ben' });
-    grant.addOIDCScope('openid');
-    return provider.interactionFinished(request, response, {
-      login: { accountId: 'ben' },
-      consent: { grantId: await grant.save() },
-    });
-  });
-  const provider: Provider = new Provider(`http://${server.address}`, {
-    clients: [{ client_id: 'quorate', client_secret: 'secret', redirect_uris: [callback] }],
-    features: { devInteractions: { enabled: false } },
-  });
-  return server;
-};
-
 /** Links that lack the sub-path, or have it twice. */
 const wrongLinks = async (page: Page): Promise<string[]> => {
   const links = await page
@@ -82,7 +64,10 @@ for (const [treats, location] of Object.entries(LOCATIONS))
     const site = await serve((_request, response) =>
       response.setHeader('content-type', 'text/html').end(snippets),
     );
-    const [receiver, provider] = [await startReceiver(), await startProvider(`${url}/login/callback`)];
+    const [receiver, provider] = [
+      await startReceiver(),
+      await startProvider({ quorate: url, person: () => ({ sub: 'ben' }) }),
+    ];
     running.push(site, receiver, provider);
     const product = await startProduct({
       command: [command],
@@ -93,7 +78,7 @@ self: { external_url: "${url}/" }
 embed: { allowed_origins: ["http://${site.address}"] }
 auth:
   accounts: true
-  oidc: { name: Company, issuer: "http://${provider.address}", client_id: quorate, client_secret: secret, scopes: [openid] }
+  oidc: { name: Company, issuer: "http://${provider.address}", client_id: quorate, client_secret: not-so-secret, scopes: [openid] }
 notify:
   route: { receiver: pager, group_by: [alertname], group_wait: 0s }
   receivers: [{ name: pager, webhook_configs: [{ url: "${receiver.url}" }] }]

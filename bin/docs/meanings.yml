@@ -144,10 +144,10 @@ keys:
   auth.oidc.client_id: Quorate’s ID at the provider.
   auth.oidc.client_secret: Its secret; none for a public client.
   auth.oidc.client_secret_file: A file with that secret.
-  auth.oidc.scopes: The scopes to ask for.
+  auth.oidc.scopes: The scopes to ask for; `openid` is always one of them.
   auth.oidc.default_role: The role of users whom `roles` gives none. Without it they can’t log in; without both, everybody is a viewer.
   auth.oidc.roles: Which values of a claim give which role.
-  auth.oidc.roles.claim: The name of the claim.
+  auth.oidc.roles.claim: The name of the claim, or a list of them.
   auth.oidc.roles.viewer: Values that make a user a viewer.
   auth.oidc.roles.editor: Values that make a user an editor.
   auth.oidc.roles.administrator: Values that make a user an administrator.

@@ -73,7 +73,14 @@ test('recovery makes an account of the provider a local administrator', async (t
 test('the first link stays invalid when the provider’s only administrator loses the role', async (t) => {
   const { users } = await start(t);
   const first = users.firstInvitation() ?? assert.fail();
-  await users.external({ identity, name: 'ops', role: 'administrator', editorOf: [], isRoleGiven: true });
+  await users.external({
+    identity,
+    name: 'ops',
+    role: 'administrator',
+    editorOf: [],
+    isRoleGiven: true,
+    isNameKnown: true,
+  });
   users.revokeExternal(identity);
   assert.throws(() => users.invitation(first), /no longer valid/);
 });

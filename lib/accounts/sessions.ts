@@ -46,7 +46,7 @@ export const createSessions = (store: Store, now: () => Ms) => {
     for (const [key] of keys) attempts.succeeded(key);
     return true;
   };
-  const open = (user: User, { browser, address }: Client): string => {
+  const open = (user: User, { browser, address }: Client, logoutUrl: string | null = null): string => {
     const secret = newSecret();
     const session = {
       id: newId(),
@@ -57,6 +57,7 @@ export const createSessions = (store: Store, now: () => Ms) => {
       createdAt: now(),
       expiresAt: now() + SESSION_MS,
       lastUsedAt: now(),
+      ...(logoutUrl !== null && { logoutUrl }),
     };
     const { sessions } = store.read();
     const own = sessions.filter((each) => each.user === user.id);

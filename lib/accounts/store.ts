@@ -45,6 +45,8 @@ const sessionRecord = z.object({
   createdAt: z.number(),
   expiresAt: z.number(),
   lastUsedAt: z.number(),
+  /** Where the user logs out at the OpenID provider. It may contain the ID token. */
+  logoutUrl: z.string().optional(),
 });
 export type Session = Readonly<z.output<typeof sessionRecord>>;
 

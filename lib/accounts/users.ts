@@ -5,7 +5,7 @@ import type { Role } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertLocalLogin } from './local-login.ts';
-import type { ExternalUser, Identity } from './oidc.ts';
+import type { ExternalUser, Identity } from './oidc/claims.ts';
 import { hashPassword } from './password.ts';
 import { hashSecret, newId, newSecret } from './store.ts';
 import type { Store, User } from './store.ts';
@@ -35,10 +35,18 @@ export const createUsers = (store: Store, now: () => Ms) => {
   const mayLogIn = ({ passwordHash, identity }: User): boolean => passwordHash !== null || identity !== null;
   const hasAdministrator = (users: readonly User[]): boolean =>
     users.some((user) => user.role === 'administrator' && mayLogIn(user));
+  const named = (name: string): User | undefined =>
+    store.read().users.find((user) => user.name.toLowerCase() === name.toLowerCase());
   const assertFree = (name: string): void => {
-    const same = name.toLowerCase();
-    if (store.read().users.some((user) => user.name.toLowerCase() === same))
-      throw refusal('conflict', `there is an account "${name}" already`);
+    if (named(name) !== undefined) throw refusal('conflict', `there is an account "${name}" already`);
+  };
+  /** The provider's name for a user, with a suffix if somebody else has it. */
+  const freeName = ({ name, identity }: ExternalUser, own: User | undefined): string => {
+    const { host } = new URL(identity.issuer);
+    let free = name;
+    for (let count = 1; (named(free) ?? own)?.id !== own?.id; count += 1)
+      free = `${name} (${host}${count === 1 ? '' : ` ${count}`})`;
+    return free;
   };
   const replace = (changed: User): readonly User[] =>
     store.read().users.map((user) => (user.id === changed.id ? changed : user));
@@ -139,7 +147,7 @@ export const createUsers = (store: Store, now: () => Ms) => {
      * @returns the secret of the link, and the account's former role; null: it was created
      */
     recover: store.transaction((name: string): { secret: string; formerRole: Role | null } => {
-      const user = store.read().users.find((each) => each.name.toLowerCase() === name.toLowerCase());
+      const user = named(name);
       if (user !== undefined)
         store.change({ users: replace({ ...user, role: 'administrator', editorOf: [], identity: null }) });
       return { secret: invite(user ?? add({ name, role: 'administrator' })), formerRole: user?.role ?? null };
@@ -157,24 +165,17 @@ export const createUsers = (store: Store, now: () => Ms) => {
       return user;
     },
     /**
-     * The account of a user whom the OpenID provider knows. The first login creates it. Names don't identify users: an
+     * The account of a user whom the OpenID provider knows. The first login creates it, and later ones update it. Names don't identify users: an
      * account with the same name may be somebody else's.
      */
-    external: store.transaction(({ identity, name, role, editorOf, isRoleGiven }: ExternalUser): User => {
-      const { users } = store.read();
+    external: store.transaction((external: ExternalUser): User => {
+      const { identity, role, editorOf, isRoleGiven, isNameKnown } = external;
       const user = withIdentity(identity);
+      const name = freeName(external, user);
       if (role === 'administrator') first = null; // or that link would be valid again once this user loses the role
-      if (user === undefined) {
-        const isTaken = users.some((each) => each.name.toLowerCase() === name.toLowerCase());
-        return add({
-          name: isTaken ? `${name} (${new URL(identity.issuer).host})` : name,
-          role,
-          editorOf,
-          identity,
-        });
-      }
-      if (!isRoleGiven || (user.role === role && isDeepStrictEqual(user.editorOf, editorOf))) return user;
-      const changed = { ...user, role, editorOf };
+      if (user === undefined) return add({ name, role, editorOf, identity });
+      const changed = { ...user, ...(isNameKnown && { name }), ...(isRoleGiven && { role, editorOf }) };
+      if (isDeepStrictEqual(changed, user)) return user;
       store.change({ users: replace(changed) });
       return changed;
     }),

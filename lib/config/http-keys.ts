@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import type { HttpOptions, OAuth2, Proxy } from '#lib/model/targets/access.ts';
+import type { Access, HttpOptions, OAuth2, Proxy } from '#lib/model/targets/access.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { accessKeys } from './access.ts';
@@ -28,6 +28,9 @@ const proxyKeys = {
   proxy_from_environment: flag.default(false),
   proxy_connect_header: z.record(z.string(), z.array(z.string())).default({}),
 };
+
+/** How a server is reached, for clients that bring their own credentials. */
+export const transportKeys = { tls_config: accessKeys.tls_config, ...proxyKeys };
 
 /** The settings of an HTTP client (Prometheus documentation, `<http_config>`). */
 export const httpKeys = {
@@ -60,8 +63,7 @@ export const httpKeys = {
       token_url: httpUrl,
       scopes: z.array(z.string()).default([]),
       endpoint_params: z.record(z.string(), z.string()).default({}),
-      tls_config: accessKeys.tls_config,
-      ...proxyKeys,
+      ...transportKeys,
     })
     .optional(),
 };
@@ -93,10 +95,20 @@ const proxyOf = (from: ProxyKeys, at: Path, { report }: AccessReader): Proxy | n
   return null;
 };
 
+/** Reads `transportKeys`. */
+export const transportOf = (
+  from: Pick<HttpKeys, keyof typeof transportKeys>,
+  at: Path,
+  access: AccessReader,
+  followRedirects: boolean,
+): Access => ({
+  ...access.read({ tls_config: from.tls_config }, at),
+  http: { followRedirects, headers: {}, proxy: proxyOf(from, at, access), oauth2: null },
+});
+
 const oauth2Of = (from: HttpKeys['oauth2'], at: Path, access: AccessReader): OAuth2 | null => {
   if (from === undefined) return null;
   const place = [...at, 'oauth2'];
-  const options = { followRedirects: true, headers: {}, proxy: proxyOf(from, place, access), oauth2: null };
   return {
     clientId: from.client_id,
     clientSecret: access.text(from, 'client_secret', place) ?? '',
@@ -114,7 +126,7 @@ const oauth2Of = (from: HttpKeys['oauth2'], at: Path, access: AccessReader): OAu
     tokenUrl: from.token_url,
     scopes: from.scopes,
     parameters: from.endpoint_params,
-    access: { ...access.read({ tls_config: from.tls_config }, place), http: options },
+    access: transportOf(from, place, access, true),
   };
 };
 

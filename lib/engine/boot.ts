@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { createSampleHost, withSample } from '#demo/host.ts';
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { openAuditLog } from '#lib/accounts/audit-log.ts';
-import { createOidc } from '#lib/accounts/oidc.ts';
+import { createOidc } from '#lib/accounts/oidc/logins.ts';
 import { senderRefusal } from '#lib/accounts/principal.ts';
 import { accountSettings, accountsProblem, createAnnouncement } from '#lib/accounts/settings.ts';
 import { createRuleSandbox } from '#lib/alerting/rules/service/sandbox.ts';
@@ -352,7 +352,7 @@ export const startEngine = async (
       restart.resolve,
       postgres,
     ),
-    oidc: createOidc(connector.agent(), () => configManager.current().auth.oidc, systemClock.wall),
+    oidc: createOidc(connector, () => configManager.current().auth.oidc, systemClock.wall),
     dashboards: openDashboards(objects, systemClock.wall),
     savedViews: openSavedViews(objects),
     monitorName: monitor,

@@ -13,7 +13,7 @@ import type { Principal } from '#lib/model/rights/principal.ts';
 
 import type { Accounts } from '../accounts.ts';
 import { clientAddress } from '../client-address.ts';
-import type { ExternalUser, Identity } from '../oidc.ts';
+import type { ExternalUser, Identity } from '../oidc/claims.ts';
 import type { Client } from '../sessions.ts';
 import type { User } from '../store.ts';
 import { cookieName } from './authenticate.ts';
@@ -45,10 +45,16 @@ export const clientOf = ({ headers }: Request): Client => ({
 });
 
 /** A cookie that scripts can't read, and that requests of other sites' pages don't have; null removes it. */
-export const cookieOf = (name: string, value: string | null, maxAgeS: number, isHttps: boolean): string =>
+export const cookieOf = (
+  name: string,
+  value: string | null,
+  maxAgeS: number,
+  isHttps: boolean,
+  path = '/',
+): string =>
   [
     `${name}=${value ?? ''}`,
-    `Path=${withBasePath('/')}`,
+    `Path=${withBasePath(path)}`,
     `Max-Age=${value === null ? 0 : maxAgeS}`,
     'HttpOnly',
     'SameSite=Lax',
@@ -56,10 +62,10 @@ export const cookieOf = (name: string, value: string | null, maxAgeS: number, is
   ].join('; ');
 
 /** Sets or removes the session's cookie. Browsers send an `Origin` with each change, which shows if they use HTTPS. */
-export const withCookie = ({ headers, url }: Request, secret: string | null): Response => {
+export const withCookie = ({ headers, url }: Request, secret: string | null, body: object = {}): Response => {
   const isHttps = url.startsWith('https:') || headers.get('origin')?.startsWith('https:') === true;
   const cookie = cookieOf(cookieName(live()), secret, COOKIE_S, isHttps);
-  return Response.json({}, { headers: { 'set-cookie': cookie, 'cache-control': 'no-store' } });
+  return Response.json(body, { headers: { 'set-cookie': cookie, 'cache-control': 'no-store' } });
 };
 
 /** Records a new session. */
@@ -77,11 +83,12 @@ export const recordLogin = (request: Request, secret: string): void => {
   });
 };
 
-const rolesText = ({ role, editorOf }: User): string => stringify({ role, editorOf });
-
-/** Records it if the OpenID provider has created an account or changed its roles. */
-const recordRoles = (before: User | undefined, after: User): void => {
-  const texts = { before: before === undefined ? null : rolesText(before), after: rolesText(after) };
+/** Records it if the OpenID provider has created an account or changed its name or roles. */
+const recordChange = (before: User | undefined, after: User): void => {
+  const isRenamed = before !== undefined && before.name !== after.name;
+  const textOf = ({ name, role, editorOf }: User): string =>
+    stringify({ ...(isRenamed && { name }), role, editorOf });
+  const texts = { before: before === undefined ? null : textOf(before), after: textOf(after) };
   if (texts.before !== texts.after)
     live().audit.record({
       at: Date.now(),
@@ -100,14 +107,14 @@ export const externalAccount = async (external: ExternalUser): Promise<User> => 
   const known = users.list();
   const user = await users.external(external);
   const before = known.find(({ id }) => id === user.id);
-  recordRoles(before, user);
+  recordChange(before, user);
   return user;
 };
 
 /** Ends the access of somebody to whom the OpenID provider no longer gives a role. */
 export const revokeExternalAccount = (identity: Identity): void => {
   const change = accounts().users.revokeExternal(identity);
-  if (change !== null) recordRoles(change.before, change.after);
+  if (change !== null) recordChange(change.before, change.after);
 };
 
 /** Responds with the cookie of a new session, and records it. */

@@ -1,54 +1,29 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 
-import Provider from 'oidc-provider';
+import { z } from 'zod';
 
-import { live } from '#lib/engine/handle.ts';
+import { LOGIN_MS } from '#lib/accounts/oidc/logins.ts';
+import { startProvider, visitProvider } from '#lib/accounts/testdata/provider.ts';
 import { read, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
-import { serve } from '#lib/engine/testdata/servers.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
 
 import { AuditSchema, SessionSchema, UsersSchema } from './schema.ts';
 
-const CLIENT_ID = 'quorate';
-const CALLBACK = 'http://127.0.0.1:9320/login/callback';
-const SCOPE = 'openid profile';
+const QUORATE = 'http://127.0.0.1:9320';
 
 /** Who is logged in at the provider, and their groups there. */
 let person = { id: 'u1', name: 'anna', groups: ['ops'] };
 let clientLogin: string | undefined;
 
-/** An OpenID provider that asks nobody for a password or their consent. */
-const startProvider = async () => {
-  let provider: Provider | null = null;
-  const server = await serve((request, response) => {
-    if (provider === null) return;
-    if (request.url === '/token') clientLogin = request.headers.authorization;
-    if (request.url?.startsWith('/interaction') === true)
-      void provider.interactionFinished(request, response, { login: { accountId: person.id } });
-    else void provider.callback()(request, response);
-  });
-  provider = new Provider(`http://${server.address}`, {
-    clients: [{ client_id: CLIENT_ID, client_secret: 'not-so-secret', redirect_uris: [CALLBACK] }],
-    claims: { openid: ['sub'], profile: ['preferred_username', 'realm_access'] },
-    features: { devInteractions: { enabled: false } },
-    interactions: { url: (_context, { uid }) => `/interaction/${uid}` },
-    findAccount: (_context, id) => ({
-      accountId: id,
-      claims: () => ({ sub: id, preferred_username: person.name, realm_access: { roles: person.groups } }),
-    }),
-    loadExistingGrant: async ({ oidc }) => {
-      const accountId = oidc.session?.accountId;
-      if (accountId === undefined) return undefined;
-      const grant = new oidc.provider.Grant({ clientId: CLIENT_ID, accountId });
-      grant.addOIDCScope(SCOPE);
-      await grant.save();
-      return grant;
-    },
-  });
-  return server;
-};
-
-const provider = await startProvider();
+const provider = await startProvider({
+  quorate: QUORATE,
+  person: () => ({ sub: person.id, preferred_username: person.name, realm_access: { roles: person.groups } }),
+  intercept: ({ url, headers }) => {
+    if (url === '/token') clientLogin = headers.authorization;
+    return false;
+  },
+});
 after(provider.stop);
 const quorate = await startQuorate({
   config: `
@@ -57,7 +32,7 @@ auth:
   oidc:
     name: Company
     issuer: http://${provider.address}
-    client_id: ${CLIENT_ID}
+    client_id: quorate
     client_secret: not-so-secret
     scopes: [openid, profile]
     roles: { claim: realm_access.roles, administrator: [ops], viewer: [staff], editor_of: { orders: [shop], billing: [finance] } }
@@ -69,20 +44,8 @@ const cookiesOf = (response: Response): string[] =>
   response.headers.getSetCookie().flatMap((cookie) => cookie.split(';', 1));
 const locationOf = (response: Response): string => response.headers.get('location') ?? '';
 
-/** What a browser does: follows the provider's redirects with its cookies, until they lead back to us. */
-const logInAtProvider = async (start: string): Promise<string> => {
-  let url = start;
-  const jar = new Map<string, string>();
-  for (let step = 0; step < 10 && !url.startsWith(CALLBACK); step += 1) {
-    const cookie = [...jar].map((pair) => pair.join('=')).join('; ');
-    const response = await fetch(url, { redirect: 'manual', headers: { cookie } });
-    for (const [name = '', ...value] of cookiesOf(response).map((each) => each.split('=')))
-      jar.set(name, value.join('='));
-    url = new URL(locationOf(response), url).href;
-  }
-  assert.ok(url.startsWith(`${CALLBACK}?`), url);
-  return url.slice(new URL(url).origin.length);
-};
+const logInAtProvider = async (start: string): Promise<string> =>
+  (await visitProvider(start)).href.slice(QUORATE.length);
 
 const logIn = async (to = '/') => {
   const started = await send(`GET /login/oidc?to=${encodeURIComponent(to)}`);
@@ -104,14 +67,23 @@ test('the provider’s users log in with the role of their group, which they kee
   person = { id: 'u2', name: 'anna', groups: ['staff'] };
   const other = await readerOf((await logIn()).session);
   assert.deepEqual([other?.name, other?.role], [`anna (${provider.address})`, 'viewer'], 'somebody else');
+  person = { id: 'u6', name: 'Anna', groups: ['staff'] };
+  for (const time of ['first', 'second'])
+    assert.equal((await readerOf((await logIn()).session))?.name, `Anna (${provider.address} 2)`, time);
 
   person = { id: 'u1', name: 'anna2', groups: ['staff', 'others'] };
   const again = await readerOf((await logIn('https://elsewhere.example/')).session);
-  assert.deepEqual([again?.id, again?.name, again?.role], [anna?.id, 'anna', 'viewer']);
+  assert.deepEqual([again?.id, again?.name, again?.role], [anna?.id, 'anna2', 'viewer']);
   person = { id: 'u1', name: 'anna', groups: ['ops'] };
   const { session: last } = await logIn();
   const { users } = await read(UsersSchema, 'GET /api/users', { headers: { cookie: last } });
-  assert.equal(users.length, 2);
+  assert.equal(users.length, 3);
+  const { changes } = await read(AuditSchema, 'GET /api/audit', { headers: { cookie: last } });
+  assert.ok(
+    changes.some(
+      (each) => each.before?.startsWith('name: anna\n') && each.after?.startsWith('name: anna2\n'),
+    ),
+  );
 });
 
 test('groups make users editors of single clusters, and the audit log has each change of their roles', async () => {
@@ -162,34 +134,57 @@ test('a code works once, only in the browser that asked for it, and not without 
   assert.equal(locationOf(disguised.finished), '/elsewhere.example/');
   const isRejected = async (line: string, headers: Readonly<Record<string, string>>): Promise<void> => {
     const response = await send(line, { headers });
-    assert.equal(locationOf(response), '/login?failed=1');
+    assert.match(locationOf(response), /^\/login\?failed=\w+$/);
     assert.ok(cookiesOf(response).every((each) => each.endsWith('=')));
   };
   await isRejected(`GET ${callback}`, { cookie });
 
-  const started = await send('GET /login/oidc');
-  const stolen = await logInAtProvider(locationOf(started));
-  await isRejected(`GET ${stolen}`, {});
-  await isRejected(`GET ${stolen}`, { cookie: cookiesOf(await send('GET /login/oidc')).join() });
-  await isRejected('GET /login/callback?error=access_denied', { cookie: cookiesOf(started).join() });
+  const stolen = async () => logInAtProvider(locationOf(await send('GET /login/oidc')));
+  const own = { cookie: cookiesOf(await send('GET /login/oidc')).join() };
+  await isRejected(`GET ${await stolen()}`, {});
+  await isRejected(`GET ${await stolen()}`, own);
+  await isRejected('GET /login/callback?error=access_denied', own);
 
   person = { id: 'u3', name: 'eve', groups: ['guests'] };
   assert.equal(locationOf((await logIn()).finished), '/login?failed=1');
 });
 
-test('the secret is sent without needless escapes, and a failure says what the provider sent', async () => {
+test('the secret is sent without needless escapes, and the log says what the provider sent', async (t) => {
+  const logged = t.mock.method(console, 'error', () => undefined);
   person = { id: 'u3', name: 'eve', groups: ['/ops'] };
-  const finish = async (change: (callback: string) => string) => {
-    const { url, state } = await live().oidc.start(CALLBACK, '/');
-    return live().oidc.finish(new URL(change(await logInAtProvider(url)), CALLBACK), state);
-  };
-  await assert.rejects(
-    finish((callback) => callback),
-    /realm_access.roles of eve: \["\/ops"\]/,
-  );
+  const { finished } = await logIn('/runbooks#NodeDown');
+  assert.equal(locationOf(finished), '/login?failed=1&to=%2Frunbooks%23NodeDown');
+  assert.match(String(logged.mock.calls.at(-1)?.arguments[0]), /realm_access.roles of eve: \["\/ops"\]/);
   assert.equal(clientLogin, `Basic ${btoa('quorate:not-so-secret')}`);
-  await assert.rejects(
-    finish((callback) => callback.replace('code=', 'code=x')),
-    /invalid_grant/,
-  );
+});
+
+test('logins in several tabs each lead to their own page', async () => {
+  person = { id: 'u1', name: 'anna', groups: ['ops'] };
+  const pages = ['/runbooks#NodeDown', '/?at=2026-01-01T00:00:00Z'];
+  const started = await Promise.all(pages.map((to) => send(`GET /login/oidc?to=${encodeURIComponent(to)}`)));
+  const jar = new Map(started.flatMap(cookiesOf).map((pair) => [pair.split('=')[0], pair]));
+  for (const [i, start] of started.entries()) {
+    const callback = await logInAtProvider(locationOf(start));
+    const finished = await send(`GET ${callback}`, { headers: { cookie: [...jar.values()].join('; ') } });
+    assert.equal(locationOf(finished), pages[i]);
+    for (const pair of cookiesOf(finished)) jar.set(pair.split('=')[0], pair);
+  }
+});
+
+test('a login that took too long begins again, and opens no session', async (t) => {
+  const started = await send('GET /login/oidc?to=%2Falerts');
+  const callback = await logInAtProvider(locationOf(started));
+  const later = systemClock.wall() + LOGIN_MS;
+  t.mock.method(Date, 'now', () => later);
+  const finished = await send(`GET ${callback}`, { headers: { cookie: cookiesOf(started).join() } });
+  assert.deepEqual([locationOf(finished), cookiesOf(finished)], ['/login/oidc?to=%2Falerts', []]);
+});
+
+test('a logout goes on at the provider, and only its answer has the ID token', async () => {
+  const headers = { cookie: (await logIn()).session };
+  for (const path of ['session', 'sessions', 'audit'])
+    assert.doesNotMatch(await (await send(`GET /api/${path}`, { headers })).text(), /id_token_hint/);
+  const { logoutUrl } = await read(z.object({ logoutUrl: z.string() }), 'DELETE /api/session', { headers });
+  assert.match(logoutUrl, new RegExp(`^${provider.issuer}/session/end\\?client_id=quorate&id_token_hint=ey`));
+  assert.equal(await readerOf(headers.cookie), null);
 });

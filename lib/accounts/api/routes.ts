@@ -61,13 +61,17 @@ const sessionRoutes = [
       ),
   }),
   route('delete /api/session', {
-    summary: 'Log out',
+    summary:
+      'Log out. If the response has a `logoutUrl`, a browser opens it to log out at the OpenID provider, too',
     access: 'user',
     answer: JSON_TYPE,
     handle: async ({ request }) => {
       const { credential } = principal();
-      if (credential !== null) await accounts().sessions.revoke(credential);
-      return withCookie(request, null);
+      if (credential === null) return withCookie(request, null);
+      const { sessions } = accounts();
+      const logoutUrl = sessions.list().find(({ id }) => id === credential)?.logoutUrl;
+      await sessions.revoke(credential);
+      return withCookie(request, null, { logoutUrl });
     },
   }),
   route('get /api/sessions', {

@@ -3,8 +3,10 @@ import { createHash } from 'node:crypto';
 import { z } from 'zod';
 
 import type { AccessReader } from '#lib/config/access.ts';
+import { transportKeys, transportOf } from '#lib/config/http-keys.ts';
 import { ROLES, SCOPES } from '#lib/model/rights/role.ts';
 import type { Role, Scope } from '#lib/model/rights/role.ts';
+import type { Access } from '#lib/model/targets/access.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 
@@ -52,12 +54,22 @@ export const authKeys = z.strictObject({
         .optional()
         .describe('How the secret is sent to the provider. By default in a header, if it offers that.'),
       scopes: z.array(text).default(['openid', 'profile', 'email']),
+      end_session: flag
+        .default(true)
+        .describe('Whether a logout also ends the session at the provider, if it offers that.'),
+      post_logout_redirect_uri: z
+        .url({ protocol: /^https?$/ })
+        .optional()
+        .describe(
+          'Where the provider sends the browser after a logout. It must be registered there. By default, it shows a page of its own.',
+        ),
+      ...transportKeys,
       /** The role of users who have none of the values below; absent: they can't log in. */
       default_role: z.enum(ROLES).optional(),
       /** Which values of a claim give which role. */
       roles: z
         .strictObject({
-          claim: text.default('groups'),
+          claim: z.union([text, z.array(text).min(1)]).default('groups'),
           viewer: names,
           editor: names,
           administrator: names,
@@ -80,10 +92,17 @@ export interface OidcSettings {
   readonly secretMethod: (typeof SECRET_METHODS)[number] | null;
   readonly scopes: readonly string[];
   readonly defaultRole: Role | null;
-  readonly claim: string;
-  /** The values of the claim that give a role. */
+  /** The way to the provider. */
+  readonly access: Access;
+  /** Whether a logout goes on at the provider. */
+  readonly endsSession: boolean;
+  /** Null: the provider's own page. */
+  readonly afterLogoutUrl: string | null;
+  /** The claims that decide about roles. */
+  readonly claims: readonly string[];
+  /** Their values that give a role. */
   readonly roles: Readonly<Record<Role, readonly string[]>>;
-  /** The values of the claim that make a viewer an editor of a cluster. */
+  /** Their values that make a viewer an editor of a cluster. */
   readonly editorsByCluster: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -118,6 +137,11 @@ export const authConfig = (
 ): AuthConfig => {
   const oidc = from?.oidc;
   const { claim, editor_of: editorsByCluster, ...roles } = oidc?.roles ?? NO_ROLES;
+  if (oidc?.post_logout_redirect_uri !== undefined && !oidc.end_session)
+    access.report(
+      ['auth', 'oidc', 'post_logout_redirect_uri'],
+      'post_logout_redirect_uri needs end_session: true',
+    );
   return {
     accounts: from?.accounts ?? null,
     anonymousReading: from?.anonymous_reading ?? false,
@@ -145,10 +169,13 @@ export const authConfig = (
             clientId: oidc.client_id,
             clientSecret: access.text(oidc, 'client_secret', ['auth', 'oidc']),
             secretMethod: oidc.token_endpoint_auth_method ?? null,
-            scopes: oidc.scopes,
+            scopes: [...new Set(['openid', ...oidc.scopes])],
+            access: transportOf(oidc, ['auth', 'oidc'], access, false),
+            endsSession: oidc.end_session,
+            afterLogoutUrl: oidc.post_logout_redirect_uri ?? null,
             // Without any rule for roles, everybody whom the provider knows may read.
             defaultRole: oidc.default_role ?? (oidc.roles === undefined ? 'viewer' : null),
-            claim,
+            claims: [claim].flat(),
             roles,
             editorsByCluster,
           },

@@ -435,10 +435,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
   oidc: {
     name: () => null,
     start: async () => ({ url: 'http://127.0.0.1:1/', state: 'x' }),
-    finish: async () => ({
-      user: { identity: { issuer: 'x', subject: 'x' }, name: 'x', role: 'viewer', editorOf: [], isRoleGiven: false },
-      to: '/',
-    }),
+    take: () => null,
   },
   audit: { record: () => undefined, read: async () => [change], close: async () => undefined },
   accounts: {

@@ -19,6 +19,7 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Logins } from './refused-logins.ts';
+import { oauthErrorOf } from './oauth-error.ts';
 import { fetchWith } from './request-once.ts';
 
 /** A token is renewed this long before it expires. */
@@ -87,8 +88,7 @@ const requestToken = async (settings: OAuth2, client: Dispatcher): Promise<Token
     request(settings, authentication, 'client_credentials', parameters, client);
   // Servers must support the first way; some only support the second.
   return withSecret(ClientSecretBasic(clientSecret)).catch((cause: unknown) => {
-    if (cause instanceof ResponseBodyError && UNAUTHORIZED.includes(cause.status))
-      return withSecret(ClientSecretPost(clientSecret));
+    if (isRefusal(cause)) return withSecret(ClientSecretPost(clientSecret));
     throw cause;
   });
 };
@@ -116,8 +116,8 @@ export const createAccessTokens = (
       attempts.accepted(tokenUrl);
       return response;
     } catch (cause) {
-      const reason = cause instanceof ResponseBodyError ? (cause.error_description ?? cause.error) : null;
-      const error = `no access token from ${tokenUrl}: ${reason ?? messageOf(cause)}`;
+      const said = await oauthErrorOf(cause);
+      const error = `no access token from ${tokenUrl}: ${said?.error_description ?? said?.error ?? messageOf(cause)}`;
       if (isRefusal(cause)) attempts.refused(tokenUrl, { kind: 'login', error }, now());
       throw new Error(error, { cause });
     } finally {

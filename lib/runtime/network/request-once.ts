@@ -68,9 +68,11 @@ export const fetchWith =
       body: text,
       timeoutMs,
     });
-    return new Response(await response.body.text(), {
+    return new Response((await response.body.text()) || null, {
       status: response.statusCode,
-      headers: { 'content-type': String(response.headers['content-type'] ?? '') },
+      headers: Object.entries(response.headers)
+        .filter(([name]) => name === 'content-type' || name === 'www-authenticate')
+        .map(([name, value]) => [name, String(value)]),
     });
   };
 

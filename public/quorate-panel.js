@@ -41,7 +41,8 @@
       super();
       const sheet = new CSSStyleSheet(); // unlike <style>, the page's Content-Security-Policy allows it
       sheet.replaceSync(STYLE);
-      this.#frame.sandbox = 'allow-scripts allow-popups allow-popups-to-escape-sandbox';
+      // Without its origin, the frame wouldn't get past a proxy that asks for a login.
+      this.#frame.sandbox = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
       const root = this.attachShadow({ mode: 'open' });
       root.adoptedStyleSheets = [sheet];
       root.append(this.#frame);

@@ -1,5 +1,5 @@
 import { Login } from '#components/accounts/login.tsx';
-import { readProvider } from '#lib/pages/page.ts';
+import { readProvider, readReader } from '#lib/pages/page.ts';
 
 interface Props {
   readonly searchParams: Promise<Readonly<Record<string, string | readonly string[] | undefined>>>;
@@ -10,8 +10,9 @@ export default async function LoginPage({ searchParams }: Props) {
   return (
     <Login
       provider={await readProvider()}
-      to={typeof to === 'string' ? to : '/'}
-      hasFailed={failed !== undefined}
+      wanted={typeof to === 'string' ? to : null}
+      failed={failed === undefined ? null : String(failed)}
+      hasSession={(await readReader()).user !== null}
     />
   );
 }

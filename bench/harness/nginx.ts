@@ -29,7 +29,7 @@ export const startNginx = async (port: number, location: string): Promise<{ stop
     }`,
   );
   const nginx = startProgram([NGINX, '-p', folder, '-c', 'nginx.conf'], { stdio: 'inherit' });
-  await nginx.ready(() => fetch(`http://127.0.0.1:${port}/`).then(() => true));
+  await nginx.ready(() => fetch(`http://127.0.0.1:${port}/`, { redirect: 'manual' }).then(() => true));
   return {
     stop: async () => {
       await nginx.stop('SIGTERM'); // so that its workers end, too

@@ -4,10 +4,10 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
-import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { logOut } from '#lib/view/client/http.ts';
 
+import { LoginLink } from './login-link.tsx';
 import { Passkeys } from './passkeys.tsx';
 import { PasswordChange } from './password-change.tsx';
 import { useReader } from './reader.tsx';
@@ -40,7 +40,7 @@ export const AccountSettings = () => {
       <>
         <h1 className="verdict">{t('accounts.anonymous')}</h1>
         <p className="lede mt-1 mb-5">{t('accounts.anonymous-note')}</p>
-        <Link href="/login?to=/settings/accounts">{t('accounts.log-in')}</Link>
+        <LoginLink />
       </>
     );
   return (

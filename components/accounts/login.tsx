@@ -8,19 +8,17 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { LanguageButton, ThemeButton } from '#components/shell/preference-buttons.tsx';
+import { useJson } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
+import { address } from '#lib/view/api.ts';
 import { ApiError, request } from '#lib/view/client/http.ts';
 
+import { goOn, goOnUnasked, keepDestination, useDestination } from './destination.ts';
 import { useCanUsePasskeys } from './use-can-use-passkeys.ts';
 
-/** Opens the page that the user wanted. Only our own: `to` may come from a link elsewhere. */
-const goOn = (to: string): void => {
-  const wanted = new URL(to, location.origin);
-  wanted.pathname = withBasePath(wanted.pathname);
-  location.assign(wanted.origin === location.origin ? wanted : withBasePath('/'));
-};
+const SESSION_POLL_MS = 5000;
 
 /** Unless the user is already typing elsewhere. */
 const focus = (input: HTMLInputElement | null): void => {
@@ -51,16 +49,29 @@ const PROBLEMS: Readonly<Record<string, MessageCode>> = {
   'too-many-attempts': 'accounts.too-many',
 };
 
+/** What the parameter `failed` can say besides that the provider has refused the user. */
+const FAILURES: ReadonlyMap<string, MessageCode> = new Map([
+  ['unreachable', 'accounts.provider-unreachable'],
+  ['lost', 'accounts.provider-lost'],
+]);
+
 interface Options {
   /** The name of the OpenID provider; null: there is none. */
   readonly provider: string | null;
-  /** The page to open afterwards. */
-  readonly to: string;
-  /** Whether the provider has just rejected the user. */
-  readonly hasFailed: boolean;
+  /** The page to open afterwards; null: none was asked for. */
+  readonly wanted: string | null;
+  /** How the login at the provider has just failed; null: it hasn't. */
+  readonly failed: string | null;
+  readonly hasSession: boolean;
 }
 
-const PasswordForm = ({ provider, to, hasFailed }: Options) => {
+const PasswordForm = ({ provider, wanted, failed, hasSession, to }: Options & { readonly to: string }) => {
+  // The user may log in from another tab. Who opens this page with a session and no destination wants another account.
+  const isWaiting = !hasSession || failed === 'lost' || (wanted !== null && failed === null);
+  useJson(isWaiting ? address('/api/session') : null, {
+    refreshInterval: SESSION_POLL_MS,
+    onSuccess: ({ user }) => user !== null && goOnUnasked(to),
+  });
   const t = useTranslations();
   const { ref, error, isBusy, submit } = useForm(to, (form) =>
     request('post /api/session', {
@@ -83,10 +94,13 @@ const PasswordForm = ({ provider, to, hasFailed }: Options) => {
           <a
             className="btn justify-self-start"
             href={withBasePath(`/login/oidc?to=${encodeURIComponent(to)}`)}
+            onClick={() => keepDestination(to)}
           >
             {t('accounts.log-in-with', { name: provider })}
           </a>
-          {hasFailed && <Failure message={t('accounts.provider-failed', { name: provider })} />}
+          {failed !== null && (
+            <Failure message={t(FAILURES.get(failed) ?? 'accounts.provider-failed', { name: provider })} />
+          )}
         </>
       )}
       {canUsePasskeys && (
@@ -171,21 +185,16 @@ const InvitationForm = ({ secret }: { secret: string }) => {
 
 /** Logs in with a password, or creates one by the link in the fragment of the URL. */
 export const Login = (options: Options) => {
-  /** Null until hydration: the server never gets the fragment. */
-  const [secret, setSecret] = useState<string | null>(null);
+  const { to, invitation } = useDestination(options.wanted, options.failed === 'lost');
   useEffect(() => {
-    const read = (): void => setSecret(location.hash.slice(1));
-    read();
     document.body.dataset.alive = ''; // the page now handles keys and clicks
-    addEventListener('hashchange', read);
-    return () => removeEventListener('hashchange', read);
   }, []);
   return (
     <main className="mx-auto grid max-w-[360px] gap-8 px-6 pt-[12vh] pb-12">
-      {secret === null || secret === '' ? (
-        <PasswordForm {...options} />
+      {invitation === null ? (
+        <PasswordForm {...options} to={to} />
       ) : (
-        <InvitationForm key={secret} secret={secret} />
+        <InvitationForm key={invitation} secret={invitation} />
       )}
       <div className="flex gap-2 border-t border-line pt-3">
         <ThemeButton />

@@ -1,5 +1,7 @@
 'use client';
 
+import { useEffect } from 'react';
+
 import { useTranslations } from '#components/translations.tsx';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
@@ -7,6 +9,10 @@ import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 /** What to do about each built-in alert. Notifications link to its section. */
 export const Runbooks = () => {
   const t = useTranslations();
+  useEffect(() => {
+    const wanted = RUNBOOKS.find((name) => name === new URLSearchParams(location.search).get('alert'));
+    if (wanted !== undefined && location.hash === '') location.replace(`#${wanted}`);
+  }, []);
   return (
     <>
       <h1 className="verdict mb-4">{t('runbooks.title')}</h1>

@@ -6,7 +6,7 @@ import useSWR from 'swr';
 import { LangProvider, TitlesProvider, useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { Address } from '#lib/view/api.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
-import { ApiError } from '#lib/view/client/http.ts';
+import { ApiError, ProxyLoginError } from '#lib/view/client/http.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 
 import { AlertsPanel } from './alerts-panel.tsx';
@@ -94,6 +94,13 @@ interface EmbedPanelProps {
   readonly isUnsigned?: boolean;
 }
 
+/** Seen only if the panel's files are missing, as behind a proxy that passes on only its page. The style sheet hides it. */
+const Frozen = ({ at }: { at: string }) => (
+  <p className="hidden">
+    <b>{useTranslations()('embed.no-files', { time: `${at.slice(0, 19).replace('T', ' ')} UTC` })}</b>
+  </p>
+);
+
 const isRefusal = (error: unknown): boolean => error instanceof ApiError && error.status === 403;
 
 const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: EmbedPanelProps) => {
@@ -112,7 +119,7 @@ const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: Embe
       ? null
       : said?.code === 'too-many-requests'
         ? t('embed.busy')
-        : (said?.message ?? t('embed.unreachable'));
+        : (said?.message ?? t(error instanceof ProxyLoginError ? 'embed.proxy-login' : 'embed.unreachable'));
   if (data === undefined || isRefusal(error))
     return (
       <PanelFrame
@@ -132,6 +139,7 @@ const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: Embe
         failure,
       }}
     >
+      {data.readAt === null && !data.data.past && <Frozen at={data.data.at} />}
       {data.data.panel === 'dashboard' ? (
         <DashboardPanel data={data.data} {...{ address, refreshMs }} />
       ) : (
@@ -141,7 +149,7 @@ const Polled = ({ address, refreshMs, first, problem, isUnsigned = false }: Embe
   );
 };
 
-/** A panel that refreshes by polling. It opens no stream, sends no cookies and stores nothing in the browser. */
+/** A panel that refreshes by polling. It opens no stream, and stores nothing in the browser. */
 export const EmbedPanel = (props: EmbedPanelProps) => (
   <LangProvider value={props.lang} timeZone={props.timeZone}>
     <Polled {...props} />

@@ -15,11 +15,7 @@ export interface PanelSnapshot {
 const TIMEOUT_MS = 10_000;
 
 export const readSnapshot = async (address: Address<EmbedDto>): Promise<PanelSnapshot> => {
-  // An embed has its token. The preview in the Embed dialog needs the reader's session instead.
-  const { data, ageMs } = await getAgedJson(address, {
-    signal: AbortSignal.timeout(TIMEOUT_MS),
-    credentials: address.startsWith('/embed/') ? 'omit' : 'same-origin',
-  });
+  const { data, ageMs } = await getAgedJson(address, { signal: AbortSignal.timeout(TIMEOUT_MS) });
   const readAt = Date.now() - ageMs;
   if (!data.past) syncClock(data.at, readAt);
   return { data, readAt };

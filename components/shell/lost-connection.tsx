@@ -1,11 +1,15 @@
 import { useState } from 'react';
+import useSWR from 'swr';
 
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { TextDto } from '#lib/http/schema.ts';
+import { address } from '#lib/view/api.ts';
+import { getJson, ProxyLoginError } from '#lib/view/client/http.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
 import { useSnapshot } from './live.ts';
+import { hasUnsaved } from './unsaved.ts';
 import { StoppedProvider, useBrowserClock, useStoppedAt } from './use-now.ts';
 
 /** Frames arrive every two seconds, even if nothing changes. */
@@ -40,16 +44,42 @@ const Sentence = ({ text }: { text: TextDto }) => {
   return <>{write(text)}</>;
 };
 
+const RETRY_MS = 5000;
+
+/**
+ * Whether the frames have stopped because a proxy asks for a login. Only a request tells, and that also opens our own
+ * login page if the session has ended.
+ */
+const useProxyLogin = (isLost: boolean): boolean => {
+  const { receivedAt } = useSnapshot();
+  const { error } = useSWR(isLost ? 'why-lost' : null, () => getJson(address('/api/status')), {
+    refreshInterval: RETRY_MS,
+    onErrorRetry: (_cause, _key, _config, retry) => void setTimeout(() => void retry(), RETRY_MS),
+    // A reload leads through the proxy's login and back. A page that never had frames would reload for ever.
+    onError: (cause) => {
+      const isIdle = !document.hidden && document.querySelector('[role=dialog]') === null;
+      if (cause instanceof ProxyLoginError && receivedAt !== 0 && isIdle && !hasUnsaved()) location.reload();
+    },
+  });
+  return isLost && error instanceof ProxyLoginError;
+};
+
 /** A banner that the page shows an old state. It covers only the margin, so that the layout doesn't shift. */
 export const LostBand = () => {
   const t = useTranslations();
   const lostAt = useStoppedAt();
   const isolated = useIsolated();
+  const needsLogin = useProxyLogin(lostAt !== null);
   return (
     <div role="alert">
       {lostAt !== null && (
         <p className="lost-band" data-testid="connection-lost">
-          {t('ui.connection-lost', { lostAt: new Date(lostAt).toISOString() })}
+          {t('ui.connection-lost', { lostAt: new Date(lostAt).toISOString() })}{' '}
+          {needsLogin && (
+            <button type="button" className="underline" onClick={() => location.reload()}>
+              {t('ui.proxy-login')}
+            </button>
+          )}
         </p>
       )}
       {lostAt === null && isolated !== null && (

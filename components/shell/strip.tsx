@@ -1,6 +1,6 @@
 import { Keyboard, Search, Zap } from 'lucide-react';
-import { usePathname } from 'next/navigation';
 
+import { LoginLink } from '#components/accounts/login-link.tsx';
 import { useRights } from '#components/accounts/rights.tsx';
 import { useReader } from '#components/accounts/reader.tsx';
 import { Button } from '#components/marks/button.tsx';
@@ -75,12 +75,9 @@ const SnapshotAge = () => {
 const AccountLink = () => {
   const t = useTranslations();
   const { accounts, user } = useReader();
-  const path = usePathname();
   if (!accounts) return null;
   return user === null ? (
-    <Link className="btn" href={`/login?to=${encodeURIComponent(path)}`}>
-      {t('accounts.log-in')}
-    </Link>
+    <LoginLink className="btn" />
   ) : (
     <Link className="btn ghost" href="/settings/accounts" title={t('accounts.you', { name: user.name })}>
       {user.name}

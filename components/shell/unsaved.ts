@@ -3,6 +3,8 @@ import { useEffect } from 'react';
 /** The question to ask before the user leaves the page; null if nothing would be lost. */
 let question: string | null = null;
 
+export const hasUnsaved = (): boolean => question !== null;
+
 /** Whether the user may leave the page. Asks for confirmation if changes would be lost. */
 export const mayLeave = (): boolean => question === null || window.confirm(question);
 

@@ -18,6 +18,8 @@ import { expiryOf, isAllowed } from '#lib/runtime/network/server-tls.ts';
 /** Kubernetes replaces a secret by a link, without an event for the file's name. */
 const REFRESH_MS: Ms = 10_000;
 const HANDSHAKE_MS: Ms = 15_000;
+/** As much as nginx passes on. The cookies and tokens of a proxy's login can exceed Node's 16 KiB. */
+const MAX_HEADER_BYTES = 32 * 1024;
 
 let servedTls: WebConfig['tls'] = null;
 
@@ -55,6 +57,7 @@ export const createWebServer = (
     return allowed.has(socket);
   };
   const options = {
+    maxHeaderSize: MAX_HEADER_BYTES,
     shouldUpgradeCallback: (request: IncomingMessage) => mayUpgrade(request) && admits(request),
   };
   const { tls } = config;

@@ -1,3 +1,4 @@
+import { isHandlerPath, routedPath } from '#lib/model/handler-path.ts';
 import type { LoginSettings } from '#lib/model/rights/principal.ts';
 
 import { ELEMENT_SCRIPT, EMBED_PAGE, STATUS_PAGE } from './framing.ts';
@@ -8,7 +9,6 @@ const LOOPBACK = /^(localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?$/i;
 /** An IP address instead of a name. */
 const ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|\[[\da-f:.]+\])(?::\d+)?$/i;
 const SAFE = new Set(['GET', 'HEAD', 'OPTIONS']);
-const HANDLER = /^\/+(?:api|config|prometheus|-|metrics|federate|version|v1|otlp|zipkin|loki)(?:\/|$)/;
 const EMBED_DATA = /^\/embed\/[^/]+\/data$/;
 /** Images are requested without an `Origin`, so only their token decides. */
 const EMBED_IMAGE = /^\/embed\/(?:cluster\/badge|[^/]+\/image)$/;
@@ -17,16 +17,6 @@ interface Rejection {
   readonly status: number;
   readonly body: ProblemDto;
 }
-
-/** The path as the router matches it. Percent-encoded characters reach the same handler. */
-const pathOf = (request: RequestOutline): string => {
-  const { pathname } = new URL(request.url);
-  try {
-    return decodeURIComponent(pathname);
-  } catch {
-    return pathname;
-  }
-};
 
 /** Whether the `Host` header is a loopback name. Protects against DNS rebinding. */
 export const isLoopbackHost = (host: string): boolean => LOOPBACK.test(host);
@@ -54,10 +44,10 @@ const isForeign = ({ headers }: RequestOutline, external: URL | null): boolean =
  */
 const isOpenToForeigners = (request: RequestOutline): boolean => {
   if (!SAFE.has(request.method)) return false;
-  const path = pathOf(request);
+  const path = routedPath(request.url);
   if (EMBED_IMAGE.test(path) || path === ELEMENT_SCRIPT) return true;
   if (EMBED_DATA.test(path)) return request.headers.has('origin');
-  if (HANDLER.test(path)) return false;
+  if (isHandlerPath(path)) return false;
   const mode = request.headers.get('sec-fetch-mode');
   if (mode === null) return true; // old browsers don't send it, so this may be a followed link
   const isPrefetch = request.headers.get('sec-purpose')?.includes('prefetch') ?? false;

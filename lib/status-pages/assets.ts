@@ -55,8 +55,10 @@ const refresh = async () => {
   try {
     // A sandboxed frame may not read the answer, only learn that there is one.
     if (origin === 'null') return await fetch(location.href, { mode: 'no-cors', signal }).then(() => location.reload());
-    const response = await fetch(location.href, { signal });
-    if (response.status === 404) return location.reload();
+    const response = await fetch(location.href, { signal, redirect: 'manual' });
+    // The login page of a proxy can't be shown in a frame.
+    const needsLogin = top === self && (response.type === 'opaqueredirect' || [401, 403].includes(response.status));
+    if (response.status === 404 || needsLogin) return location.reload();
     const html = await response.text();
     const main = new DOMParser().parseFromString(html, 'text/html').querySelector('main#status');
     if (!response.ok || main === null) throw new Error('no status page');

@@ -6,6 +6,7 @@ import { after, test } from 'node:test';
 
 import { request as post } from 'undici';
 
+import { anonymous } from '#lib/accounts/principal.ts';
 import { respondToApi } from '#lib/engine/api/listener.ts';
 import { handle } from '#lib/engine/api/router.ts';
 import { routes } from '#lib/engine/api/routes.ts';
@@ -18,6 +19,7 @@ import type { Scope } from '#lib/model/rights/role.ts';
 import { openObjects } from '#lib/storage/objects.ts';
 
 import { openAccounts } from '../accounts.ts';
+import { admit } from './access.ts';
 import { mayOpenPage } from './login-page.ts';
 
 /**
@@ -308,4 +310,39 @@ test('remote write, which has a shorter way on the web server, rejects the same 
   assert.equal(await write({ ...allowed, origin: 'https://other.example' }), 403);
   settings.isAnonymousReader = true;
   assert.equal(await write({ ...allowed, host: 'other.example' }), 403);
+});
+
+test('the login of a proxy makes a browser anonymous, and is an invalid token from a program', async (t) => {
+  const server = await serve((request, response) => void respondToApi(request, response));
+  t.after(server.stop);
+  const answer = async (headers: Readonly<Record<string, string>>, path = '/api/users') => {
+    const { statusCode, body } = await post(`http://${server.address}${path}`, { headers });
+    return `${statusCode} ${/"code":"([\w-]+)"/.exec(await body.text())?.[1] ?? ''}`.trim();
+  };
+  for (const authorization of [`Basic ${btoa('door:open')}`, 'Bearer ey.of.proxy', 'Negotiate YII']) {
+    const browser = { authorization, 'user-agent': 'Mozilla/5.0' };
+    settings.isAnonymousReader = true;
+    assert.equal(await answer(browser, '/api/embeds'), '200');
+    assert.equal(await answer({ authorization }, '/api/embeds'), '401 unauthorized');
+    settings.isAnonymousReader = false;
+    assert.equal(
+      await answer(browser, '/api/embeds'),
+      '403 login-needed',
+      'a 401 would make it forget the password',
+    );
+    assert.equal(await answer({ ...browser, ...HEADERS['an administrator'] }), '200');
+    assert.equal(await answer({ ...browser, ...HEADERS['a viewer'] }), '403 forbidden');
+  }
+  assert.equal(await answer({ 'user-agent': 'Mozilla/5.0' }), '401 login-needed');
+});
+
+test('an embed is read as nobody, whatever session or token comes with it', () => {
+  const embeds = routes.filter(({ access }) => access === 'embed');
+  assert.notEqual(embeds.length, 0);
+  for (const route of embeds)
+    for (const headers of Object.values(HEADERS))
+      assert.deepEqual(
+        admit({ url: 'http://127.0.0.1:9320/', headers: new Headers(headers) }, route),
+        anonymous(false),
+      );
 });

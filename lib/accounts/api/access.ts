@@ -57,7 +57,10 @@ const refusalOf = (
   if (access === 'site' || access === 'observer')
     return new Problem('unauthorized', `no ${access} has this token; Settings ▸ Instances creates one`);
   if (principal === null)
-    return new Problem('unauthorized', 'this API token isn’t valid: it is unknown, revoked or has expired');
+    return new Problem(
+      'unauthorized',
+      'this API token isn’t valid: it is unknown, revoked or has expired. If it is the password of a proxy, let the proxy remove it',
+    );
   if (access === 'user' && (principal.kind === 'user' || principal.kind === 'local')) return null;
   if (principal.cluster !== null && !isAbout(principal.cluster, route, params, request))
     return new Problem(
@@ -87,6 +90,8 @@ export const admit = (
   route: Description,
   params: Params = {},
 ): Principal | Problem => {
+  // Only the token of an embed decides what it shows, whoever else the reader is.
+  if (route.access === 'embed') return anonymous(false);
   const sender = authenticate(request);
   return refusalOf(sender, route, params, request) ?? sender ?? anonymous(false);
 };

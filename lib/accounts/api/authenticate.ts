@@ -1,3 +1,4 @@
+import { isBrowser } from '#lib/http/browser.ts';
 import { perEngine, servicesOrNull } from '#lib/http/services.ts';
 import { LOCAL } from '#lib/model/rights/principal.ts';
 import type { Principal } from '#lib/model/rights/principal.ts';
@@ -32,8 +33,12 @@ export const authenticate = ({ headers }: { readonly headers: Pick<Headers, 'get
   const engine = servicesOrNull<AccountServices>();
   if (engine === null) return LOCAL;
   const cookies = headers.get('cookie') ?? '';
+  // Our pages send no token, so a browser's invalid one is its login at a proxy.
   const by = (session: string | null): Principal | null =>
-    engine.accounts.authenticate({ session, authorization: headers.get('authorization') });
+    engine.accounts.authenticate({ session, authorization: headers.get('authorization') }) ??
+    (session !== null || isBrowser(headers)
+      ? engine.accounts.authenticate({ session, authorization: null })
+      : null);
   const principal = by(cookieIn(cookies, cookieName(engine)));
   if (principal !== null && principal.kind !== 'anonymous') return principal;
   // A session keeps the name of its cookie when the state moves to PostgreSQL or back.

@@ -27,6 +27,6 @@ export const mayOpenPage = (request: Request, pathname: string): boolean =>
 /** The login page, which leads back to the page that was requested. */
 export const loginUrl = ({ pathname, search, origin }: URL): URL => {
   const url = new URL(withBasePath(LOGIN), origin);
-  if (pathname !== '/') url.searchParams.set('to', `${pathname}${search}`);
+  if (pathname + search !== '/') url.searchParams.set('to', `${pathname}${search}`);
   return url;
 };

@@ -130,7 +130,10 @@ export const createEnrich = ({ projection, externalUrl, naming, render }: Enrich
     return {
       ...alert.annotations,
       ...factsOf(alert),
-      ...(runbook === undefined ? {} : { runbook_url: `${externalUrl()}/runbooks#${runbook}` }),
+      // The login form of a proxy drops the anchor, but not the query.
+      ...(runbook === undefined
+        ? {}
+        : { runbook_url: `${externalUrl()}/runbooks?alert=${runbook}#${runbook}` }),
     };
   };
 

@@ -6,6 +6,7 @@ import type { IncomingMessage } from 'node:http';
 import { getRequestListener } from '@hono/node-server';
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response';
 
+import { keepingProxyLogin } from '#lib/http/browser.ts';
 import { BufferedResponse } from '#lib/http/buffered-response.ts';
 import { compressed } from '#lib/http/compressed.ts';
 import { createCors } from '#lib/http/cors.ts';
@@ -80,7 +81,9 @@ const answer = async (request: Request): Promise<Response> => {
   const written = new URL(request.url).pathname;
   // People type ping URLs into crontabs, where nobody sees a 404.
   const pathname = written.startsWith('/api/ping/') ? written.replace(/\/$/, '') : written;
-  return (await instead(request, pathname)) ?? (await holdingBody(request, () => handle(request, pathname)));
+  const response =
+    (await instead(request, pathname)) ?? (await holdingBody(request, () => handle(request, pathname)));
+  return keepingProxyLogin(request, response);
 };
 
 const respond = async (request: Request): Promise<Response> => withHeaders(request, await answer(request));

@@ -1,8 +1,9 @@
 import type { ProblemDto } from '#lib/http/schema.ts';
-import { withBasePath, withoutBasePath } from '#lib/model/base-path.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 
 import { fill } from '../api.ts';
 import type { Address, Changes, Sent } from '../api.ts';
+import { logIn, logOutBy } from './session.ts';
 
 /** An API error with the server's message and, if there is one, the position of the error. */
 export class ApiError extends Error {
@@ -16,14 +17,12 @@ export class ApiError extends Error {
   }
 }
 
-/** A background read may notice the end of the session before the logout has its answer or its page. */
-let isLoggingOut = false;
-
-/** Opens the login page after the session has ended. It leads back to this page, unless the user logged out. */
-const logIn = (): void => {
-  const here = encodeURIComponent(withoutBasePath(location.pathname + location.search));
-  location.assign(withBasePath(isLoggingOut ? '/login' : `/login?to=${here}`));
-};
+/** A proxy in front of Quorate has answered in its place, usually because the user's login there has ended. */
+export class ProxyLoginError extends Error {
+  constructor() {
+    super('a proxy in front of Quorate asks for a login; reload the page');
+  }
+}
 
 /** A proxy in between may answer with other JSON. Checked without the schema, whose library every page would load. */
 const isProblem = (body: unknown): body is ProblemDto =>
@@ -34,10 +33,28 @@ const isProblem = (body: unknown): body is ProblemDto =>
   'message' in body &&
   typeof body.message === 'string';
 
+/**
+ * Sends a request to one of our own paths, and opens the login page if the session has ended.
+ * @throws ProxyLoginError
+ */
+export const fetchOwn = async (path: string, options: RequestInit = {}): Promise<Response> => {
+  // Our API neither redirects nor sends HTML. Following a proxy's redirect would start a login that nobody sees.
+  const response = await fetch(withBasePath(path), { ...options, redirect: 'manual' });
+  const isPage = response.ok && response.headers.get('content-type')?.startsWith('text/html') === true;
+  if (response.type === 'opaqueredirect' || isPage) throw new ProxyLoginError();
+  if (response.status !== 401 && response.status !== 403) return response;
+  const body: unknown = await response
+    .clone()
+    .json()
+    .catch(() => null);
+  if (!isProblem(body)) throw new ProxyLoginError();
+  if (body.code === 'login-needed') logIn();
+  return response;
+};
+
 const problemOf = async (response: Response): Promise<ApiError> => {
   const body: unknown = await response.json().catch(() => null);
   const problem = isProblem(body) ? body : null;
-  if (problem?.code === 'login-needed') logIn();
   return new ApiError(response.status, problem, problem?.message ?? `${response.url}: ${response.status}`);
 };
 
@@ -46,7 +63,7 @@ export const getAgedJson = async <Answer>(
   address: Address<Answer>,
   options: RequestInit = {},
 ): Promise<{ data: Answer; ageMs: number }> => {
-  const response = await fetch(withBasePath(address), options);
+  const response = await fetchOwn(address, options);
   if (!response.ok) throw await problemOf(response);
   const data = (await response.json()) as Answer; // same build on both ends
   return { data, ageMs: 1000 * Number(response.headers.get('age')) };
@@ -67,7 +84,7 @@ export const request = async <Name extends keyof Changes>(
 ): Promise<Changes[Name]['answer']> => {
   const [method = '', path = ''] = change.split(' ');
   const { body, version, ...parameters }: Readonly<Record<string, unknown>> = sent ?? {};
-  const response = await fetch(withBasePath(fill(path, parameters)), {
+  const response = await fetchOwn(fill(path, parameters), {
     method,
     headers: {
       ...(body === undefined ? {} : { 'content-type': 'application/json' }),
@@ -80,14 +97,10 @@ export const request = async <Name extends keyof Changes>(
   return answer as Changes[Name]['answer']; // same build on both ends
 };
 
-/** Ends the session and opens the login page. @throws if the session couldn't be ended */
-export const logOut = async (): Promise<void> => {
-  isLoggingOut = true;
-  try {
-    await request('delete /api/session');
-  } catch (cause) {
-    isLoggingOut = false;
-    throw cause;
-  }
-  logIn();
-};
+/** Ends the session, also at the OpenID provider. @throws if the session couldn't be ended */
+export const logOut = (): Promise<void> =>
+  logOutBy(async () => {
+    const response = await fetchOwn('/api/session', { method: 'DELETE' });
+    if (!response.ok) throw await problemOf(response);
+    return ((await response.json()) as { logoutUrl?: string }).logoutUrl; // same build on both ends
+  });

@@ -1,6 +1,6 @@
-import { withBasePath } from '#lib/model/base-path.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 
+import { fetchOwn } from './http.ts';
 import { answerOf, successOf } from './prometheus.ts';
 import type { Success, Wire } from './prometheus.ts';
 
@@ -52,7 +52,7 @@ export const queryLogs = async ({
   );
   return logAnswerOf(
     await successOf<LogWire>(
-      await fetch(withBasePath(`/loki/api/v1/${isInstant ? 'query' : 'query_range'}`), {
+      await fetchOwn(`/loki/api/v1/${isInstant ? 'query' : 'query_range'}`, {
         method: 'POST',
         body,
       }),

@@ -1,6 +1,7 @@
-import { withBasePath } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { MatrixSeriesDto } from '#lib/query/api/schema.ts';
+
+import { fetchOwn } from './http.ts';
 
 /** Requests to our own Prometheus API, with its texts converted to numbers. */
 
@@ -79,7 +80,7 @@ const ask = async <Data>(
   signal: AbortSignal | null = null,
 ): Promise<Success<Data>> =>
   successOf(
-    await fetch(withBasePath(`/api/v1/${path}`), {
+    await fetchOwn(`/api/v1/${path}`, {
       method: 'POST',
       body: new URLSearchParams(parameters),
       signal,
@@ -174,8 +175,7 @@ const SUFFIX = /_(?:bucket|sum|count|total|created|info)$/;
 
 type Metadata = Record<string, readonly Readonly<Record<'type' | 'help' | 'unit', string>>[]>;
 
-const readMetadata = (): Promise<Success<Metadata>> =>
-  fetch(withBasePath('/api/v1/metadata')).then(successOf<Metadata>);
+const readMetadata = (): Promise<Success<Metadata>> => fetchOwn('/api/v1/metadata').then(successOf<Metadata>);
 
 /** The unit of each metric family that declares one. */
 export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
@@ -188,7 +188,7 @@ export const readUnits = async (): Promise<ReadonlyMap<string, string>> =>
 /** All metrics that have series, with their types and descriptions. */
 export const readMetrics = async (source?: Source): Promise<Metric[]> => {
   const [names, metadata] = await Promise.all([
-    fetch(withBasePath(`/api/v1/label/__name__/values${source === 'local' ? '?source=local' : ''}`)).then(
+    fetchOwn(`/api/v1/label/__name__/values${source === 'local' ? '?source=local' : ''}`).then(
       successOf<string[]>,
     ),
     readMetadata(),
@@ -201,7 +201,7 @@ export const readMetrics = async (source?: Source): Promise<Metric[]> => {
 
 const readTexts = async (path: string, selector: string): Promise<readonly string[]> => {
   const query = new URLSearchParams({ source: 'local', ...(selector !== '' && { 'match[]': selector }) });
-  return (await successOf<string[]>(await fetch(withBasePath(`/api/v1/${path}?${query}`)))).data;
+  return (await successOf<string[]>(await fetchOwn(`/api/v1/${path}?${query}`))).data;
 };
 
 /** The values of a label, of the local series that a selector finds; of all if it is empty. */

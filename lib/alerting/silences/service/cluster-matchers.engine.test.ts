@@ -95,7 +95,7 @@ test('an alert stored without clusters keeps its route and labels; the next one 
   );
   for (const { commonAnnotations } of messages.slice(2)) {
     assert.equal(commonAnnotations.summary, 'one is down. Waiting for the first heartbeat from a.');
-    assert.equal(commonAnnotations.runbook_url, 'http://127.0.0.1:9320/runbooks#NodeDown');
+    assert.equal(commonAnnotations.runbook_url, 'http://127.0.0.1:9320/runbooks?alert=NodeDown#NodeDown');
   }
 });
 

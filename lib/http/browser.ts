@@ -1,0 +1,11 @@
+/** Whether a browser sent a request. Fetch Metadata is missing on plain HTTP, and every browser calls itself Mozilla. */
+export const isBrowser = (headers: Pick<Headers, 'get'>): boolean =>
+  headers.get('sec-fetch-site') !== null || headers.get('user-agent')?.startsWith('Mozilla/') === true;
+
+/** Turns a 401 into a 403 for a browser that has sent the password of a proxy, because a 401 makes it forget that. */
+export const keepingProxyLogin = ({ headers }: Request, response: Response): Response => {
+  if (response.status !== 401 || !headers.has('authorization') || !isBrowser(headers)) return response;
+  const refusal = new Response(response.body, { status: 403, headers: response.headers });
+  refusal.headers.delete('www-authenticate');
+  return refusal;
+};

@@ -1,5 +1,5 @@
 import { join } from './combine.ts';
-import { fieldOf, findField, isNamed, numberOf, pickRows, rowsOf } from './frame.ts';
+import { fieldOf, findField, isNamed, keyOf, numberOf, pickRows, rowsOf } from './frame.ts';
 import type { Field, Frame } from './frame.ts';
 import { reduce } from './reducers.ts';
 import type { Cell, Reducer } from './reducers.ts';
@@ -80,7 +80,7 @@ export const groupBy = (frame: Frame, { fields = {} }: OptionsOf<'groupBy'>): Fr
   const keys = withOperation('groupby');
   if (keys.length === 0) return [];
   const groups = [
-    ...Map.groupBy(rowsOf(frame), (row) => JSON.stringify(keys.map(({ values }) => values[row]))).values(),
+    ...Map.groupBy(rowsOf(frame), (row) => keyOf(...keys.map(({ values }) => values[row]))).values(),
   ];
   return [
     ...pickRows(
@@ -116,12 +116,12 @@ const binaryField = (
   const sides = names.map((name) => {
     const field = findField(frame, name);
     if (field === undefined && Number.isNaN(numberOf(name))) throw new Withheld('field', name);
-    return (row: number): number => numberOf(field === undefined ? name : field.values[row]);
+    return (row: number): Cell => (field === undefined ? name : (field.values[row] ?? null));
   });
   const values = rowsOf(frame).map((row) => {
-    const [a = 0, b = 0] = sides.map((side) => side(row));
-    const value = { '+': a + b, '-': a - b, '*': a * b, '/': a / b }[operator];
-    return Number.isNaN(value) ? null : value;
+    const cells = sides.map((side) => side(row));
+    const [a = 0, b = 0] = cells.map((cell) => numberOf(cell));
+    return cells.includes(null) ? null : { '+': a + b, '-': a - b, '*': a * b, '/': a / b }[operator];
   });
   return calculated(names.join(` ${operator} `), values);
 };

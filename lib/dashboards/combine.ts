@@ -1,4 +1,4 @@
-import { fieldOf, findField, pickRows, rowsOf, sortRows, timeField } from './frame.ts';
+import { fieldOf, findField, keyOf, pickRows, rowsOf, sortRows, timeField } from './frame.ts';
 import type { Frame } from './frame.ts';
 import type { Cell } from './reducers.ts';
 import type { OptionsOf } from './transformation.ts';
@@ -13,20 +13,23 @@ export const merge = (frames: readonly Frame[]): Frame => {
   const columns = Map.groupBy(frames.flat(), ({ title }) => title);
   const shared = [...columns].filter(([, fields]) => fields.length === frames.length).map(([title]) => title);
   const byKey = new Map<string, Map<string, Cell>[]>();
+  const rows: Map<string, Cell>[] = [];
   for (const frame of frames) {
     const added: [string, Map<string, Cell>][] = [];
     for (const i of rowsOf(frame)) {
       const row = new Map(frame.map(({ title, values }) => [title, values[i] ?? null]));
-      const key = JSON.stringify(shared.map((title) => row.get(title)));
+      const key = keyOf(...shared.map((title) => row.get(title)));
       const fitting = (byKey.get(key) ?? []).filter((other) =>
-        [...row].every(([title, cell]) => (other.get(title) ?? cell) === cell),
+        [...row].every(([title, cell]) => keyOf(other.get(title) ?? cell) === keyOf(cell)),
       );
       for (const other of fitting) for (const [title, cell] of row) other.set(title, cell);
       if (fitting.length === 0) added.push([key, row]);
     }
-    for (const [key, row] of added) byKey.set(key, [...(byKey.get(key) ?? []), row]);
+    for (const [key, row] of added) {
+      byKey.set(key, [...(byKey.get(key) ?? []), row]);
+      rows.push(row);
+    }
   }
-  const rows = [...byKey.values()].flat();
   return [...columns].flatMap(([title, [field]]) =>
     field === undefined ? [] : { ...field, values: rows.map((row) => row.get(title) ?? null) },
   );

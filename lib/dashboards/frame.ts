@@ -66,3 +66,7 @@ export const sortRows = <F extends Field>(
 /** A cell as a number; NaN if it isn't one. */
 export const numberOf = (cell: Cell = null): number =>
   cell === null || cell === '' ? Number.NaN : Number(cell);
+
+/** The same text for the same cells. JSON alone would write NaN, ±Infinity and a missing value alike. */
+export const keyOf = (...cells: readonly (Cell | undefined)[]): string =>
+  JSON.stringify(cells.map((cell) => (typeof cell === 'number' ? [String(cell)] : cell)));

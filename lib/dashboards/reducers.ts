@@ -49,9 +49,10 @@ const OF_NUMBERS = {
     ),
 } satisfies Record<string, (all: readonly number[]) => number>;
 
-/** One value for all. Calculations skip missing values, and give null if nothing is left. */
+/** One value for all. Calculations skip NaN and missing values, and give null if nothing is left. Counts include NaN. */
 export const reduce = (cells: readonly Cell[], reducer: Reducer): Cell => {
-  const present = cells.filter((cell) => cell !== null && !Number.isNaN(cell));
+  const given = cells.filter((cell) => cell !== null);
+  const present = given.filter((cell) => !Number.isNaN(cell));
   switch (reducer) {
     case 'last':
       return cells.at(-1) ?? null;
@@ -62,9 +63,9 @@ export const reduce = (cells: readonly Cell[], reducer: Reducer): Cell => {
     case 'firstNotNull':
       return present[0] ?? null;
     case 'count':
-      return cells.length;
+      return given.length;
     case 'distinctCount':
-      return new Set(present).size;
+      return new Set(given).size;
     default: {
       const numbers = present.filter((cell) => typeof cell === 'number');
       return numbers.length === 0 ? null : OF_NUMBERS[reducer](numbers);

@@ -143,3 +143,69 @@ test('a step that needs a missing column withholds the numbers', () => {
   for (const step of steps)
     assert.throws(() => transform(WITH_CORES, [step]), { reason: 'field', detail: 'gone' });
 });
+
+test('NaN and infinite values neither split rows nor join them', () => {
+  check(
+    [table({ host: ['a', 'b'], up: [1, NaN] }), table({ host: ['a', 'b'], lag: [NaN, Infinity] })],
+    { id: 'merge', options: {} },
+    { host: ['a', 'b'], up: [1, NaN], lag: [NaN, Infinity] },
+  );
+  const le = [NaN, Infinity, -Infinity, null];
+  const sides = [table({ le, a: [1, 2, 3, 4] }), table({ le: le.toReversed(), b: [8, 7, 6, 5] })];
+  check(sides, { id: 'merge', options: {} }, { le, a: [1, 2, 3, 4], b: [5, 6, 7, 8] });
+  check(
+    sides,
+    { id: 'joinByField', options: { byField: 'le' } },
+    { le: [-Infinity, Infinity, NaN, null], a: [3, 2, 1, 4], b: [7, 6, 5, 8] },
+  );
+  check(
+    [table({ le: [...le, NaN] })],
+    { id: 'groupBy', options: { fields: { le: { operation: 'groupby' } } } },
+    { le },
+  );
+});
+
+test('merged rows keep their order', () => {
+  check(
+    [table({ host: ['a', 'b', 'a'], used: [1, 2, 3] }), table({ host: ['b'], cores: [4] })],
+    { id: 'merge', options: {} },
+    { host: ['a', 'b', 'a'], used: [1, 2, 3], cores: [null, 4, null] },
+  );
+});
+
+test('NaN is a value, and a missing value is none', () => {
+  check(
+    [table({ a: [2, NaN, null, NaN, 4] })],
+    { id: 'reduce', options: { reducers: ['count', 'distinctCount', 'mean'] } },
+    { Field: ['a'], Count: [4], 'Distinct count': [3], Mean: [3] },
+  );
+  check(
+    [table({ a: [0, 1, null, NaN] })],
+    {
+      id: 'calculateField',
+      options: { mode: 'binary', binary: { left: 'a', operator: '/', right: '0' }, replaceFields: true },
+    },
+    { 'a / 0': [NaN, Infinity, null, NaN] },
+  );
+  check(
+    [table({ a: ['1', '', 'none', null] })],
+    { id: 'convertFieldType', options: { conversions: [{ targetField: 'a', destinationType: 'number' }] } },
+    { a: [1, null, null, null] },
+  );
+});
+
+test('a filter takes no missing value for a text, and no version for a number', () => {
+  for (const [id, value, wanted] of [
+    ['regex', '.+', ['3.1', '3.10']],
+    ['equal', '3.1', ['3.1']],
+    ['notEqual', '3.1', ['3.10', null]],
+  ] as const)
+    check(
+      [table({ version: ['3.1', '3.10', null] })],
+      {
+        id: 'filterByValue',
+        options: { filters: [{ fieldName: 'version', config: { id, options: { value } } }] },
+      },
+      { version: wanted },
+    );
+});

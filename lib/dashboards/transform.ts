@@ -55,18 +55,19 @@ const convert = (field: Field, { conversions = [] }: OptionsOf<'convertFieldType
   return {
     ...field,
     type,
-    values: field.values.map((cell) =>
-      cell === null ? null : type === 'number' ? numberOf(cell) : String(cell),
-    ),
+    values: field.values.map((cell) => {
+      if (type === 'string') return cell === null ? null : String(cell);
+      return Number.isFinite(numberOf(cell)) ? numberOf(cell) : null;
+    }),
   };
 };
 
 type Condition = NonNullable<OptionsOf<'filterByValue'>['filters']>[number]['config'];
 
 const meets = (cell: Cell, { id, options: { value = '' } = {} }: Condition): boolean => {
-  if (id === 'regex') return new RegExp(String(value)).test(String(cell));
+  if (id === 'regex') return cell !== null && new RegExp(String(value)).test(String(cell));
   const [a, b] = [numberOf(cell), numberOf(value)];
-  const equal = cell === value || a === b;
+  const equal = typeof cell === typeof value ? cell === value : a === b;
   return {
     greater: a > b,
     greaterOrEqual: a >= b,

@@ -5,14 +5,13 @@ import { Failure } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { isClusterKind, isReduced } from '#lib/dashboards/dashboard.ts';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
-import { show } from '#lib/dashboards/display.ts';
 import { isList } from '#lib/dashboards/panel-data.ts';
 import { fillText } from '#lib/dashboards/variables.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import type { Address } from '#lib/view/api.ts';
 
 import { DataTable, LogLines } from './data-table.tsx';
-import { Readings } from './readings.tsx';
+import { NoData, Readings } from './readings.tsx';
 import { SeriesChart } from './series-chart.tsx';
 import { StateTimeline } from './state-timeline.tsx';
 import { usePanelData, useReason, useValueReader } from './use-panel-data.ts';
@@ -24,9 +23,8 @@ const LazyText = dynamic(() => import('./text-content.tsx'), { ssr: false });
 const NOTE_HEIGHT = 20;
 
 const Drawing = (drawn: Drawn) => {
-  const t = useTranslations();
-  const { panel, data, events, height, reader } = drawn;
-  const { kind, style = {} } = panel;
+  const { panel, data, events, height } = drawn;
+  const { kind } = panel;
   const { histograms } = splitHistograms(data.answers, kind === 'heat');
   if (histograms.length > 0)
     return (
@@ -41,14 +39,7 @@ const Drawing = (drawn: Drawn) => {
         {kind !== 'heat' && data.frames.length > 0 && <SeriesChart {...drawn} />}
       </>
     );
-  if (data.frames.length === 0)
-    return (
-      <p className="text-ink-3">
-        {isReduced(kind)
-          ? show(null, { style: { noValue: t('dashboards.no-value'), ...style }, values: [] }, reader).text
-          : t('dashboards.no-data')}
-      </p>
-    );
+  if (data.frames.length === 0) return <NoData {...drawn} />;
   if (isReduced(kind) || isList(panel, data.frames)) return <Readings {...drawn} />;
   if (kind === 'table') return <DataTable {...drawn} />;
   if (kind === 'logs') return <LogLines {...drawn} />;

@@ -136,7 +136,7 @@ export const PanelFrame = ({
   const [element, isNear] = useNear<HTMLElement>();
   const loaded = usePanelData(panel, view, isNear);
   const isSection = panel.kind === 'section';
-  const title = useTileTitle(tile);
+  const { title } = useTileTitle(tile);
   const onKeyDown = (event: React.KeyboardEvent): void => {
     const by = ARROWS[event.key];
     if (by === undefined) return;

@@ -1,9 +1,11 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { isReduced } from '#lib/dashboards/dashboard.ts';
 import type { Shown } from '#lib/dashboards/display.ts';
-import { readingsOf } from '#lib/dashboards/readings.ts';
+import { missingReadingOf, readingsOf } from '#lib/dashboards/readings.ts';
 import type { Reading } from '#lib/dashboards/readings.ts';
 import { isLast, sum } from '#lib/dashboards/reducers.ts';
+import { visible } from '#lib/messages/visible.ts';
 
 import { colourOf, FILLS } from './colours.ts';
 import type { Drawn } from './use-panel-data.ts';
@@ -129,16 +131,34 @@ const Pie = ({ readings, height }: { readings: readonly Reading[]; height: numbe
         ))}
       </svg>
       <ul className="grid min-w-0 flex-1 gap-1 text-12">
-        {readings.slice(0, MAX_SHOWN).map(({ name, text }, i) => (
+        {readings.slice(0, MAX_SHOWN).map(({ name, text, tone }, i) => (
           <li key={i} className="flex flex-wrap items-center gap-x-2">
             <span className="size-2" style={{ background: colourOf(i) }} />
             <span className="mr-auto wrap-anywhere">{name}</span>
-            <b>{text}</b>
+            <b>
+              <Toned text={text} tone={tone} />
+            </b>
             <span className="text-ink-3">{((100 * (sizes[i] ?? 0)) / total).toFixed(1)}%</span>
           </li>
         ))}
       </ul>
     </div>
+  );
+};
+
+/** Says that there is no data. A text or a warning that the author chose for this case is as large as a number. */
+export const NoData = ({ panel, reader, height }: Pick<Drawn, 'panel' | 'reader' | 'height'>) => {
+  const t = useTranslations();
+  const usual = t(isReduced(panel.kind) ? 'dashboards.no-value' : 'dashboards.no-data');
+  if (!isReduced(panel.kind)) return <p className="text-ink-3">{visible(panel.style?.noValue ?? usual)}</p>;
+  const reading = missingReadingOf(panel, usual, reader);
+  if (reading.text !== usual || reading.tone !== 'neutral')
+    return <Numbers readings={[reading]} panel={panel} height={height} />;
+  return (
+    <p className="leading-tight text-ink-3">
+      {usual}
+      {panel.shows !== undefined && <span className="block text-12">{reading.name}</span>}
+    </p>
   );
 };
 
@@ -148,7 +168,7 @@ export const Readings = ({ panel, data, reader, height }: Drawn) => {
   const { kind, reducer = 'last' } = panel;
   const all = readingsOf(panel, data, reader);
   const readings = all.slice(0, MAX_SHOWN);
-  if (all.length === 0) return <p className="text-ink-3">{t('dashboards.no-value')}</p>;
+  if (all.length === 0) return <NoData panel={panel} reader={reader} height={height} />;
   return (
     <>
       {kind === 'pie' && <Pie readings={all} height={height} />}

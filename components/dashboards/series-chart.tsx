@@ -19,6 +19,7 @@ import { stepOf } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';
 
 import { colourOf, FILLS } from './colours.ts';
+import { NoData } from './readings.tsx';
 import type { Drawn } from './use-panel-data.ts';
 
 const TOP = 18;
@@ -115,8 +116,8 @@ export const SeriesChart = ({ panel, data, reader, events, height }: Drawn) => {
   }, [panel, lines, alone, bottom, reader, grid, width]);
   const at = cursor.at ?? grid.to;
   const valueOf = (line: (typeof lines)[number]): string =>
-    show(line.values[stepOf(grid, at)] ?? null, line, reader).text;
-  if (lines.length === 0) return <p className="text-ink-3">{t('dashboards.no-data')}</p>;
+    show(line.cells[stepOf(grid, at)] ?? null, line, reader).text;
+  if (lines.length === 0) return <NoData panel={panel} reader={reader} height={height} />;
   return (
     <div ref={box} className="flex flex-col" style={{ height }}>
       <div>
@@ -163,7 +164,7 @@ export const SeriesChart = ({ panel, data, reader, events, height }: Drawn) => {
               {onRight.has(line) && <span className="text-ink-3">{t('dashboards.right')}</span>}
               {summaries.map((reducer) => (
                 <span key={reducer} className="text-ink-3">
-                  {t(`dashboards.reducer.${reducer}`)} {show(reduce(line.values, reducer), line, reader).text}
+                  {t(`dashboards.reducer.${reducer}`)} {show(reduce(line.cells, reducer), line, reader).text}
                 </span>
               ))}
               <b>{valueOf(line)}</b>

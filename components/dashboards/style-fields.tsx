@@ -28,6 +28,7 @@ export const StyleFields = ({ panel, change }: { panel: Panel; change: (part: Pa
       style: {
         ...style,
         isColoured: true,
+        scale: undefined,
         thresholds: steps.sort((a, b) => (a.from ?? -Infinity) - (b.from ?? -Infinity)),
       },
     });

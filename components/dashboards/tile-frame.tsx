@@ -1,18 +1,23 @@
 import { ChevronDown } from 'lucide-react';
 
 import { useTranslations } from '#components/translations.tsx';
+import { isClusterKind } from '#lib/dashboards/dashboard.ts';
 import type { Tile } from '#lib/dashboards/layout.ts';
+import { fixedNameOf } from '#lib/dashboards/readings.ts';
 import { fillText } from '#lib/dashboards/variables.ts';
 import { visible } from '#lib/messages/visible.ts';
 
 /** What the title and the edges of a panel take, in pixels. */
 export const FRAME_HEIGHT = 38;
 
-export const useTileTitle = ({ panel, choices }: Tile): string => {
+/** The title of a panel. One without a title has a name only for screen readers, menus and files. */
+export const useTileTitle = ({ panel, choices }: Tile): { title: string; isShown: boolean } => {
   const t = useTranslations();
-  return (
-    visible(fillText(panel.title, choices, t('dashboards.all'))).trim() || t(`dashboards.kind.${panel.kind}`)
-  );
+  const own = visible(fillText(panel.title, choices, t('dashboards.all'))).trim();
+  return {
+    title: own || fixedNameOf(panel) || t(`dashboards.kind.${panel.kind}`),
+    isShown: own !== '' || isClusterKind(panel.kind), // their kind says what they show
+  };
 };
 
 /** The title and the edges of a panel, or the head of a section. */
@@ -36,10 +41,10 @@ export const TileFrame = ({
   children: React.ReactNode;
 }) => {
   const t = useTranslations();
-  const title = useTileTitle(tile);
+  const { title, isShown } = useTileTitle(tile);
   const isSection = tile.panel.kind === 'section';
   const name = (
-    <span className="truncate" title={title}>
+    <span className={isShown ? 'truncate' : 'sr-only'} title={title}>
       {title}
     </span>
   );
@@ -50,7 +55,7 @@ export const TileFrame = ({
     </button>
   );
   return (
-    <section ref={ref} className="tile" data-panel={tile.panel.kind}>
+    <section ref={ref} className="tile" data-panel={tile.panel.kind} data-untitled={!isShown && !isSection}>
       <h2>
         {grip?.(name) ?? (isSection ? toggle : name)}
         {grip === undefined && tile.omitted > 0 && (

@@ -56,13 +56,17 @@ export const styled = (field: Field, panel: Panel, choices: Choices): StyledFiel
   };
 };
 
+const WHOLES: ReadonlyMap<Style['unit'], number> = new Map([
+  ['percent', 100],
+  ['percentunit', 1],
+]);
+
 /** The ends of a gauge: those of the style, or of a percentage, or zero and the values. */
 export const boundsOf = ({ min, max, unit }: Style, values: readonly Cell[]): readonly [number, number] => {
   const numbers = values.map((value) => numberOf(value)).filter(Number.isFinite);
-  const whole = unit === 'percent' ? 100 : unit === 'percentunit' ? 1 : null;
   return [
     min ?? numbers.reduce((a, b) => Math.min(a, b), 0),
-    max ?? whole ?? numbers.reduce((a, b) => Math.max(a, b), 0),
+    max ?? WHOLES.get(unit) ?? numbers.reduce((a, b) => Math.max(a, b), 0),
   ];
 };
 
@@ -74,8 +78,12 @@ export interface Threshold {
 /** The thresholds that show, in the unit of the values. */
 export const thresholdsOf = (style: Style, values: readonly Cell[]): Threshold[] => {
   if (style.isColoured === false) return [];
-  const bounds = style.isRelative === true ? boundsOf(style, values) : null;
-  return (style.thresholds ?? []).map(({ from, tone }) => ({
+  const { scale = [], thresholds = [] } = style;
+  // Without a known maximum, the highest value would always be critical.
+  if (scale.length > 1 && (style.max ?? WHOLES.get(style.unit)) === undefined) return [];
+  const parts = scale.map((tone, i) => ({ from: i === 0 ? null : (100 * i) / scale.length, tone }));
+  const bounds = style.isRelative === true || parts.length > 0 ? boundsOf(style, values) : null;
+  return (parts.length > 0 ? parts : thresholds).map(({ from, tone }) => ({
     from:
       from === null ? -Infinity : bounds === null ? from : bounds[0] + (from * (bounds[1] - bounds[0])) / 100,
     tone,
@@ -88,12 +96,23 @@ const maps = (mapping: Mapping, cell: Cell): boolean => {
   return numberOf(cell) >= (mapping.from ?? -Infinity) && numberOf(cell) <= (mapping.to ?? Infinity);
 };
 
+/** The first mapping that applies to a value. */
+export const mappingOf = (cell: Cell, { mappings }: Style): Mapping | undefined =>
+  mappings?.find((mapping) => maps(mapping, cell));
+
+/** What is no number has the tone of the lowest values, as in Grafana, but it never passes for good. */
+const thresholdTone = (cell: Cell, thresholds: readonly Threshold[]): Tone => {
+  const toneAt = (value: number): Tone => thresholds.findLast(({ from }) => value >= from)?.tone ?? 'neutral';
+  if (!Number.isNaN(numberOf(cell))) return toneAt(numberOf(cell));
+  return toneAt(-Infinity) === 'ok' ? 'neutral' : toneAt(-Infinity);
+};
+
 const plainText = (
   cell: Cell,
-  { unit = '', decimals = null, prefix = '', suffix = '', noValue = '–' }: Style,
+  { unit = '', decimals = null, prefix = '', suffix = '', noValue }: Style,
   reader: Reader,
 ): string => {
-  if (cell === null) return noValue;
+  if (cell === null || cell === '') return noValue ?? cell ?? '–';
   // A version such as 3.10 is no number.
   if (
     typeof cell === 'string' &&
@@ -115,16 +134,13 @@ export const show = (
   { style, values }: Pick<StyledField, 'style' | 'values'>,
   reader: Reader,
 ): Shown => {
-  const mapping = style.mappings?.find((each) => maps(each, cell));
+  const mapping = mappingOf(cell, style);
   const mapped =
     mapping?.by === 'pattern' && mapping.text !== ''
       ? String(cell).replace(patternOf(mapping.pattern), mapping.text)
       : mapping?.text;
   return {
     text: visible(mapped || plainText(cell, style, reader)),
-    tone:
-      mapping?.tone ??
-      thresholdsOf(style, values).findLast(({ from }) => numberOf(cell) >= from)?.tone ??
-      'neutral',
+    tone: mapping?.tone ?? thresholdTone(cell, thresholdsOf(style, values)),
   };
 };

@@ -8,7 +8,7 @@ import { importGrafana } from './grafana/import.ts';
 import { arrange } from './layout.ts';
 import { loadPanel } from './panel-data.ts';
 import { axesOf, linesOf, statesOf } from './plot.ts';
-import { readingsOf } from './readings.ts';
+import { missingReadingOf, readingsOf } from './readings.ts';
 import type { Source } from './source.ts';
 import { fillText } from './variables.ts';
 
@@ -108,6 +108,102 @@ test('numbers follow units, mappings, overrides and thresholds', async () => {
     assert.deepEqual(
       readingsOf(panel, data, reader).map(({ text, tone }) => `${text.replace(/\s/, ' ')} ${tone}`),
       [wanted],
+    );
+  }
+});
+
+const special = (match: string, text: string, color: string) => ({
+  type: 'special',
+  options: { match, result: { text, color } },
+});
+const steps = (base: string, above: string) => ({ steps: [{ color: base }, { value: 1, color: above }] });
+
+test('without data, a panel keeps its name and the text and the warning that its author chose', async () => {
+  for (const type of ['stat', 'gauge', 'bargauge'])
+    for (const [defaults, wanted] of [
+      [{ mappings: [special('null', 'No backups', 'red')] }, 'No backups critical'],
+      [{ mappings: [special('null+nan', '', 'orange')], noValue: 'Gone' }, 'Gone warning'],
+      [{ mappings: [special('nan', 'Idle', 'red')] }, 'No data neutral'],
+      [{ thresholds: steps('red', 'green'), noValue: 'Down' }, 'Down critical'],
+      [{ thresholds: steps('green', 'red') }, 'No data neutral'],
+    ] as const) {
+      const { panel } = await open({
+        type,
+        targets: [{ expr: '1', legendFormat: 'WAL' }],
+        fieldConfig: { defaults },
+      });
+      const { name, text, tone } = missingReadingOf(panel, 'No data', reader);
+      assert.equal(`${name}: ${text} ${tone}`, `WAL: ${wanted}`);
+    }
+});
+
+test('warnings come from gradients and fixed colours too, and an override keeps the other mappings', async () => {
+  const gradient = { mode: 'continuous-GrYlRd' };
+  const thresholds = steps('red', 'green');
+  for (const [fieldConfig, wanted] of [
+    [{ defaults: { thresholds } }, 'ok ok ok critical'],
+    [{ defaults: { thresholds, color: { mode: 'palette-classic' } } }, 'neutral neutral neutral neutral'],
+    [{ defaults: { thresholds, color: gradient, unit: 'percent' } }, 'ok warning critical neutral'],
+    [{ defaults: { color: gradient, max: 1000 } }, 'ok ok ok neutral'],
+    [{ defaults: { color: gradient } }, 'neutral neutral neutral neutral'],
+    [
+      {
+        defaults: { thresholds, color: { mode: 'fixed', fixedColor: 'orange' } },
+        overrides: [override('h1', 'color', { mode: 'thresholds' })],
+      },
+      'warning ok warning warning',
+    ],
+    [
+      {
+        defaults: { mappings: [special('nan', 'Idle', 'orange')] },
+        overrides: [override('h3', 'mappings', [special('null', 'Gone', 'red')])],
+      },
+      'neutral neutral neutral warning',
+    ],
+  ] as const) {
+    const { panel, data } = await open({
+      targets: [{ expr: '10 50 99 NaN' }],
+      options: { reduceOptions: { calcs: ['last'] } },
+      fieldConfig,
+    });
+    assert.equal(
+      readingsOf(panel, data, reader)
+        .map(({ tone }) => tone)
+        .join(' '),
+      wanted,
+    );
+  }
+});
+
+test('a stat shows the name of its series if it has no title, or a name of its own', async () => {
+  for (const [json, wanted] of [
+    [{}, 'both'],
+    [{ title: 'Disks' }, undefined],
+    [{ title: 'Disks', fieldConfig: { defaults: { displayName: 'Free' } } }, 'both'],
+    [{ options: { textMode: 'value' } }, undefined],
+  ] as const)
+    assert.equal((await open({ targets: [{ expr: '1' }], ...json })).panel.shows, wanted);
+});
+
+test('a timeline has a state for infinite values, and for gaps and NaN if they are mapped', async () => {
+  for (const [mappings, wanted] of [
+    [[], [[], ['+Inf']]],
+    [
+      [special('null', 'Gone', 'red'), special('nan', 'Idle', 'blue')],
+      [
+        ['Gone', 'Idle'],
+        ['Gone', '+Inf'],
+      ],
+    ],
+  ] as const) {
+    const { data } = await open({
+      type: 'state-timeline',
+      targets: [{ expr: 'NaN Infinity' }],
+      fieldConfig: { defaults: { mappings } },
+    });
+    assert.deepEqual(
+      linesOf(data).map((line) => statesOf(line, reader).map(({ text }) => text)),
+      wanted,
     );
   }
 });

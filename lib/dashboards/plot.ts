@@ -2,17 +2,20 @@ import type { Reader } from '#lib/messages/unit-text.ts';
 import { valuesOn } from '#lib/model/time-grid.ts';
 
 import type { Panel } from './dashboard.ts';
-import { show, thresholdsOf } from './display.ts';
+import { mappingOf, show, thresholdsOf } from './display.ts';
 import type { Shown, StyledField } from './display.ts';
 import { numberOf, timeField } from './frame.ts';
 import type { PanelData } from './panel-data.ts';
 import { sum } from './reducers.ts';
+import type { Cell } from './reducers.ts';
 
 type Values = readonly (number | null)[];
 
 /** A series with one value for each step of the grid. */
 export interface Line extends StyledField {
+  /** What can be drawn: NaN and ±Infinity are gaps. */
   readonly values: Values;
+  readonly cells: readonly Cell[];
   /** Its place among all lines of the panel. */
   readonly index: number;
 }
@@ -22,16 +25,20 @@ export const linesOf = ({ frames, grid }: PanelData): Line[] =>
     .flatMap((frame) => {
       const times = timeField(frame)?.values;
       if (times === undefined) return [];
+      const rows = valuesOn(
+        grid,
+        times
+          .map((at, row) => ({ at: Number(at), value: row }))
+          .filter(({ at }) => at >= grid.from && at <= grid.to),
+      );
       return frame
         .filter(({ type }) => type === 'number')
         .map((field) => {
-          const points = times.map((at, i) => ({ at: Number(at), value: numberOf(field.values[i]) }));
+          const cells = rows.map((row) => field.values[row ?? -1] ?? null);
           return {
             ...field,
-            values: valuesOn(
-              grid,
-              points.filter(({ at }) => at >= grid.from && at <= grid.to),
-            ),
+            cells,
+            values: cells.map((cell) => (Number.isFinite(cell) ? Number(cell) : null)),
           };
         });
     })
@@ -99,17 +106,17 @@ export const statesOf = (line: Line, reader: Reader): StateRun[] => {
       : thresholdsOf(line.style, line.values)
           .map(({ from }) => from)
           .filter(Number.isFinite);
-  const stateOf = (value: number): Shown => {
-    const shown = show(value, line, reader);
+  const stateOf = (cell: Cell): Shown => {
+    const [shown, value] = [show(cell, line, reader), numberOf(cell)];
     const limit = limits.findLast((from) => value >= from) ?? limits[0];
     return limit === undefined
       ? shown
       : { ...shown, text: `${value >= limit ? '≥' : '<'} ${show(limit, line, reader).text}` };
   };
   const runs: StateRun[] = [];
-  for (const [i, value] of line.values.entries()) {
-    if (value === null) continue;
-    const [state, run] = [stateOf(value), runs.at(-1)];
+  for (const [i, cell] of line.cells.entries()) {
+    if (Number.isNaN(numberOf(cell)) && mappingOf(cell, line.style) === undefined) continue;
+    const [state, run] = [stateOf(cell), runs.at(-1)];
     if (run?.last === i - 1 && run.text === state.text && run.tone === state.tone) run.last = i;
     else runs.push({ ...state, first: i, last: i });
   }

@@ -64,3 +64,16 @@ export const readingsOf = (
     };
   });
 };
+
+/** What the legend of a panel's only query calls its series, even if there is none. Empty: that depends on the data. */
+export const fixedNameOf = ({ queries: [query, ...others] }: Panel): string =>
+  query === undefined || others.length > 0 || /\{\{|\$/.test(query.legend) ? '' : visible(query.legend);
+
+/** What a panel shows without data. @param usual the text, unless its style has one */
+export const missingReadingOf = (panel: Panel, usual: string, reader: Reader): Reading => ({
+  ...show(null, { style: { ...panel.style, noValue: panel.style?.noValue ?? usual }, values: [] }, reader),
+  name: fixedNameOf(panel),
+  value: null,
+  share: 0,
+  thresholds: [],
+});

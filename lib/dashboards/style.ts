@@ -34,7 +34,9 @@ export const StyleSchema = z
     thresholds: z.array(z.strictObject({ from: bound, tone: ToneSchema })),
     /** Thresholds are percentages of the way from `min` to `max`. */
     isRelative: z.boolean(),
-    /** False: thresholds don't show. */
+    /** Tones for equal parts of the way from `min` to `max`. Unless it is empty, it replaces the thresholds. */
+    scale: z.array(ToneSchema),
+    /** False: neither thresholds nor the scale show. */
     isColoured: z.boolean(),
     stack: z.enum(['none', 'normal', 'percent']),
     stackGroup: z.string(),

@@ -4,11 +4,11 @@ import { clamp } from '../layout.ts';
 import type { Mapping, Override, Style } from '../style.ts';
 import { anything, flag, list, number, object, record, text } from './json.ts';
 import type { Gaps } from './json.ts';
-import { toneOf } from './tone.ts';
+import { scaleOf, toneOf } from './tone.ts';
 
 /** Properties that only decorate. Any that is neither here nor converted is reported. */
 const DECORATION = new Set(
-  `color links actions description filterable unitScale nullValueMode fieldMinMax align width minWidth inspect wrapText wrapHeaderText tooltip
+  `links actions description filterable unitScale nullValueMode fieldMinMax align width minWidth inspect wrapText wrapHeaderText tooltip
   drawStyle lineWidth lineInterpolation fillOpacity fillColor fillBelowTo gradientMode showPoints showValues pointSize spanNulls insertNulls
   barAlignment barWidthFactor axisBorderShow axisCenteredZero axisColorMode axisGridShow axisWidth axisSoftMin axisSoftMax neutral`.split(
     /\s+/,
@@ -75,11 +75,12 @@ const PartsSchema = object({
   mode: text,
   type: text,
   fill: text,
+  fixedColor: text,
   group: anything,
   viz: flag,
   graph: flag,
   reducers: list(text),
-  steps: list(object({ value: number, color: text })),
+  steps: list(object({ value: number, valueExpr: text, color: text })),
 });
 
 const propertyOf = (id: string, value: unknown, kind: Panel['kind'], gaps: Gaps): Style => {
@@ -104,7 +105,12 @@ const propertyOf = (id: string, value: unknown, kind: Panel['kind'], gaps: Gaps)
       return { [name]: text.parse(value) || undefined };
     case 'mappings':
       return { mappings: mappingsOf(value, gaps) };
+    // In a chart, colours tell the series apart.
+    case 'color':
+      return kind === 'lines' || kind === 'pie' ? {} : { scale: scaleOf(parts.mode, parts.fixedColor) };
     case 'thresholds':
+      for (const { valueExpr } of parts.steps)
+        if (valueExpr !== '') gaps.note('option', `${id}: ${valueExpr}`);
       return {
         thresholds: parts.steps.map((step, i) => ({
           from: i === 0 ? null : step.value,
@@ -171,7 +177,7 @@ const ConfigSchema = object({
   defaults: record,
   overrides: list(
     object({
-      matcher: object({ id: text, options: anything }),
+      matcher: object({ id: text, options: anything, scope: text }),
       properties: list(object({ id: text, value: anything })),
     }),
   ),
@@ -189,15 +195,18 @@ export const fieldConfigOf = (
   } = ConfigSchema.parse(json);
   const styleOf = (properties: readonly { id: string; value?: unknown }[]): Style =>
     Object.assign({}, ...properties.map(({ id, value }) => propertyOf(id, value, kind, gaps)));
-  const isByThresholds = ['', 'thresholds'].includes(PartsSchema.parse(standard.color).mode);
+  const defaults: Style = {
+    isColoured: !['lines', 'table', 'pie'].includes(kind),
+    ...styleOf(Object.entries(standard).map(([id, value]) => ({ id, value }))),
+    ...styleOf(Object.entries(record.parse(custom)).map(([id, value]) => ({ id: `custom.${id}`, value }))),
+  };
   return {
-    style: {
-      isColoured: isByThresholds && !['lines', 'table', 'pie'].includes(kind),
-      ...styleOf(Object.entries(standard).map(([id, value]) => ({ id, value }))),
-      ...styleOf(Object.entries(record.parse(custom)).map(([id, value]) => ({ id: `custom.${id}`, value }))),
-    },
-    overrides: overrides.flatMap(({ matcher: { id, options }, properties }) => {
+    style: defaults,
+    overrides: overrides.flatMap(({ matcher: { id, options, scope }, properties }) => {
+      if (scope !== '' && scope !== 'series') return [];
       const style = styleOf(properties);
+      // Grafana tries the mappings of an override first, and then the panel's.
+      style.mappings?.push(...(defaults.mappings ?? []));
       const matcher = matcherOf(id, options);
       if (Object.keys(style).length === 0) return [];
       if (matcher !== null)

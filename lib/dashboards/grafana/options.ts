@@ -31,6 +31,7 @@ export const summariesOf = (names: readonly string[], gaps: Gaps): Panel['summar
 const ReduceSchema = object({ calcs: list(text), values: flag, fields: text, limit: number });
 const PanelSchema = object({
   type: text,
+  title: text,
   fieldConfig: anything,
   yAxis: object({ format: text }),
   dataFormat: text,
@@ -52,7 +53,7 @@ const PanelSchema = object({
 
 /** Converts the options of the panels that Grafana has today. */
 export const optionsOf = (json: unknown, kind: Panel['kind'], gaps: Gaps): Partial<Panel> => {
-  const { type, fieldConfig, options, yAxis, dataFormat } = PanelSchema.parse(json);
+  const { type, title, fieldConfig, options, yAxis, dataFormat } = PanelSchema.parse(json);
   if (kind === 'heat') {
     if (options.calculate || dataFormat === 'timeseries') gaps.note('option', 'calculate');
     const unit = options.yAxis.unit || yAxis.format;
@@ -80,12 +81,15 @@ export const optionsOf = (json: unknown, kind: Panel['kind'], gaps: Gaps): Parti
   } = ReduceSchema.parse(options.reduceOptions ?? options.fieldOptions);
   if (others.length > 0) gaps.note('option', `calcs: ${others.join(', ')}`);
   if (values && limit !== null) gaps.note('option', `limit: ${limit}`);
+  const isNamed = (style.name ?? '') !== '' || (type === 'stat' && title === '');
+  const hasBoth =
+    options.textMode === 'value_and_name' || (isNamed && ['', 'auto'].includes(options.textMode));
   const pattern = fields.startsWith('/') ? fields : literal(fields);
   return {
     style,
     overrides,
     reducer: values || type === 'barchart' ? 'all' : reducerOf(calc, gaps),
     fields: pattern !== '' && gaps.accepts(pattern) ? pattern : undefined,
-    shows: options.textMode === 'name' ? 'name' : options.textMode === 'value_and_name' ? 'both' : undefined,
+    shows: options.textMode === 'name' ? 'name' : hasBoth ? 'both' : undefined,
   };
 };

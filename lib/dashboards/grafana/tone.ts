@@ -17,3 +17,15 @@ export const toneOf = (colour: string): Tone => {
   if (hue < -25 || hue > 165) return 'neutral';
   return hue < 15 ? 'critical' : hue < 70 ? 'warning' : 'ok';
 };
+
+const GRADIENTS: ReadonlyMap<string, Tone[]> = new Map([
+  ['continuous-GrYlRd', ['ok', 'ok', 'warning', 'warning', 'critical']],
+  ['continuous-RdYlGr', ['critical', 'warning', 'warning', 'ok', 'ok']],
+  ['continuous-BlYlRd', ['neutral', 'neutral', 'warning', 'warning', 'critical']],
+]);
+
+/** The tones of one of Grafana's colour schemes, from the lowest value. None: it follows the thresholds. */
+export const scaleOf = (mode: string, fixedColour: string): Tone[] => {
+  if (mode === '' || mode === 'thresholds') return [];
+  return GRADIENTS.get(mode) ?? [mode === 'fixed' || mode === 'shades' ? toneOf(fixedColour) : 'neutral'];
+};

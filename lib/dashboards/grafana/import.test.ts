@@ -123,6 +123,43 @@ test('dashboards of Grafana 4 have rows; anything else isn’t a dashboard', () 
     assert.equal(importGrafana(json), null);
 });
 
+test('what is only drawn differently is listed once for the dashboard, and not in its panels', () => {
+  const chart = { type: 'timeseries', targets: [query('up')] };
+  const red = {
+    matcher: { id: 'byName', options: 'x' },
+    properties: [{ id: 'color', value: { mode: 'fixed', fixedColor: 'red' } }],
+  };
+  const plain = {
+    color: { mode: 'palette-classic' },
+    links: [],
+    custom: { drawStyle: 'line', spanNulls: false },
+  };
+  for (const [panel, wanted] of [
+    [{ fieldConfig: { defaults: plain } }, []],
+    [{ fieldConfig: { defaults: { links: [{ url: '/' }] }, overrides: [red] } }, ['colours', 'links']],
+    [
+      { fieldConfig: { defaults: { custom: { drawStyle: 'bars', spanNulls: true, fillOpacity: 9 } } } },
+      ['lines', 'gaps', 'style'],
+    ],
+    [{ type: 'stat', options: { graphMode: 'area' } }, ['sparklines']],
+    [{ type: 'singlestat', sparkline: { show: false } }, []],
+    [{ type: 'gauge', fieldConfig: { defaults: { color: { mode: 'continuous-reds' } } } }, ['gradients']],
+    [{ type: 'table', targets: [query('a'), query('b')] }, ['tables']],
+  ] as const) {
+    const imported = convert({
+      panels: [
+        { ...chart, ...panel },
+        { ...chart, ...panel },
+      ],
+    });
+    assert.deepEqual([imported?.differences, imported?.draft.panels[0]?.gaps], [wanted, undefined]);
+  }
+  assert.deepEqual(convert({ panels: [chart], time: { from: 'now-6h' }, links: [{}] })?.differences, [
+    'links',
+    'time',
+  ]);
+});
+
 test('whatever the JSON contains, the result is a valid dashboard or none', () => {
   const junk = fc.jsonValue({ maxDepth: 3 });
   const panel = fc.record(

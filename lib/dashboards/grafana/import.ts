@@ -2,14 +2,31 @@ import type { z } from 'zod';
 
 import { COLUMNS, LIMITS } from '../dashboard.ts';
 import type { DashboardDraft, Gap, Panel } from '../dashboard.ts';
+import { exportedIn } from '../exported.ts';
 import { checkQueries } from './check.ts';
-import { anything, datasource, flag, Gaps, list, number, object, record, text, unlessEmpty } from './json.ts';
-import type { TypeOfSource } from './json.ts';
+import { differencesOf } from './differences.ts';
+import type { Difference } from './differences.ts';
+import {
+  anything,
+  datasource,
+  flag,
+  Gaps,
+  list,
+  number,
+  object,
+  record,
+  ROW_PX,
+  text,
+  unlessEmpty,
+} from './json.ts';
+import type { Json, TypeOfSource } from './json.ts';
 import { panelOf } from './panel.ts';
-import { variableOf, VariableSchema } from './variable.ts';
+import { classicOf } from './v2.ts';
+import { isFiltering, variableOf, VariableSchema } from './variable.ts';
 
 const GrafanaSchema = object({
-  title: text,
+  links: anything,
+  time: anything,
   panels: list(record),
   /** Up to Grafana 4. */
   rows: list(
@@ -42,14 +59,10 @@ const FrameSchema = object({
   targets: list(object({ panelId: number, withTransforms: flag })),
 });
 
-type Json = Readonly<Record<string, unknown>>;
 interface Placed {
   readonly json: Json;
   readonly place: NonNullable<Panel['place']>;
 }
-
-/** A row of the grid with the gap below it. */
-const ROW_PX = 38;
 
 /** In reading order, with the panels inside collapsed rows, and without the copies that Grafana saved of repeated ones. */
 const placeAll = (panels: readonly Json[], rowHeight = '', isNested = false): Placed[] => {
@@ -128,20 +141,20 @@ const withConstants = (json: unknown): unknown => {
   );
 };
 
-/**
- * Converts a Grafana dashboard, as exported or as returned by Grafana's API. Each panel lists what it lacks.
- * @returns the dashboard and what it lacks as a whole; null if this isn't a dashboard
- */
-export const importGrafana = (
-  json: unknown,
-): { readonly draft: DashboardDraft; readonly gaps: readonly Gap[] } | null => {
-  const outer = record.parse(json);
-  // A monitoring mixin puts its dashboard below the name of its file.
-  const [key = '', ...others] = Object.keys(outer);
-  const ofMixin = others.length === 0 && key.endsWith('.json') ? outer[key] : undefined;
-  const grafana = GrafanaSchema.parse(withConstants(outer.dashboard ?? outer.spec ?? ofMixin ?? outer));
-  if (grafana.panels.length === 0 && grafana.rows.length === 0) return null;
+export interface Imported {
+  /** Each panel lists what it lacks. */
+  readonly draft: DashboardDraft;
+  /** What the dashboard lacks as a whole. */
+  readonly gaps: readonly Gap[];
+  readonly differences: readonly Difference[];
+}
+
+/** Converts a Grafana dashboard, as exported or as returned by Grafana's API. Null: this isn't one, or it has no panels. */
+export const importGrafana = (file: unknown): Imported | null => {
   const gaps = new Gaps();
+  const { format, name: title, json } = exportedIn(file);
+  const grafana = GrafanaSchema.parse(withConstants(format === 'v2' ? classicOf(json, gaps) : json));
+  if (grafana.panels.length === 0 && grafana.rows.length === 0) return null;
   const limited = <T>(items: readonly T[], name: 'panels' | 'variables'): T[] => {
     if (items.length > LIMITS[name]) gaps.note('limit', `${name} > ${LIMITS[name]}`);
     return items.slice(0, LIMITS[name]);
@@ -153,13 +166,17 @@ export const importGrafana = (
   );
   for (const { name, expr, enable } of grafana.annotations.list)
     if (enable && expr !== '') gaps.note('option', `annotations: ${name}`);
-  // Grafana adds ad hoc filters to every query.
   const filters = grafana.templating.list
-    .filter((variable) => variable.type === 'adhoc' && variable.filters.length > 0)
-    .map(({ name }): Gap => ({ what: 'variable', detail: `$${name} (adhoc)`, hidesData: true }));
-  const all = limited([...placeAll(grafana.panels), ...placeRows(grafana.rows)], 'panels');
+    .filter(isFiltering)
+    .map(({ name, type }): Gap => ({ what: 'variable', detail: `$${name} (${type})`, hidesData: true }));
+  const all = limited([...placeAll(grafana.panels), ...placeRows(grafana.rows)], 'panels').map(
+    (each, _, others) => ({
+      ...each,
+      json: completed(each.json, others, grafana),
+    }),
+  );
   const panels = all.map((each) => {
-    const panel = panelOf(completed(each.json, all, grafana), each.place, typeOf);
+    const panel = panelOf(each.json, each.place, typeOf);
     return {
       ...panel,
       gaps: unlessEmpty([
@@ -169,11 +186,15 @@ export const importGrafana = (
       ]),
     };
   });
-  const draft: DashboardDraft = { name: grafana.title.trim().slice(0, 200) || 'Grafana', panels, variables };
+  const draft: DashboardDraft = { name: title, panels, variables };
   return {
     draft: JSON.parse(
       JSON.stringify(draft),
     ) as DashboardDraft /* without undefined fields, as it is stored */,
     gaps: gaps.list(),
+    differences: differencesOf(
+      grafana,
+      all.map((each) => each.json),
+    ),
   };
 };

@@ -5,6 +5,11 @@ import { patternOf } from '../pattern.ts';
 
 /** Schemas for Grafana's JSON, whose fields have changed their types over the years. What is malformed counts as absent. */
 
+export type Json = Readonly<Record<string, unknown>>;
+
+/** A row of the grid with the gap below it. */
+export const ROW_PX = 38;
+
 export const text = z.union([z.string(), z.number().transform(String)]).catch('');
 export const flag = z.boolean().catch(false);
 export const number = z

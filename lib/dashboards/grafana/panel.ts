@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-import { COLUMNS, LIMITS } from '../dashboard.ts';
+import { COLUMNS, GapSchema, LIMITS } from '../dashboard.ts';
 import type { Panel, Query } from '../dashboard.ts';
 import { clamp, placed } from '../layout.ts';
 import { TransformationSchema } from '../transformation.ts';
@@ -14,6 +14,7 @@ import { optionsOf } from './options.ts';
 const PanelSchema = object({
   type: text,
   title: text,
+  subtitle: text,
   description: text,
   datasource,
   targets: list(
@@ -31,11 +32,13 @@ const PanelSchema = object({
       datasource,
     }),
   ),
-  transformations: list(object({ id: text, options: record, disabled: flag, filter: anything })),
+  transformations: list(object({ id: text, options: record, disabled: flag, topic: text, filter: anything })),
   interval: text,
   maxDataPoints: number,
   timeFrom: text,
+  timeTo: text,
   timeShift: text,
+  timeCompare: text,
   repeat: text,
   repeatDirection: text,
   maxPerRow: number,
@@ -45,6 +48,8 @@ const PanelSchema = object({
   styles: anything,
   alert: anything,
   libraryPanel: object({ name: text }),
+  /** What the conversion from the v2 format left out. */
+  gaps: list(GapSchema),
 });
 type GrafanaPanel = z.output<typeof PanelSchema>;
 
@@ -109,7 +114,7 @@ const queriesOf = (panel: GrafanaPanel, typeOf: TypeOfSource, gaps: Gaps): Query
 
 const transformationsOf = (panel: GrafanaPanel, gaps: Gaps): Transformation[] =>
   panel.transformations
-    .filter(({ disabled }) => !disabled)
+    .filter(({ disabled, topic }) => !disabled && ['', 'series'].includes(topic))
     .flatMap(({ id, options, filter }) => {
       const { data, error } = TransformationSchema.safeParse({
         id: id === 'seriesToColumns' ? 'joinByField' : id,
@@ -175,6 +180,8 @@ const contentOf = (json: unknown, panel: GrafanaPanel, typeOf: TypeOfSource, gap
     gaps.note('option', `yAxis.unit: ${style.unit}`);
   if (kind === 'heat') for (const { id } of steps) gaps.withhold('transformation', id);
   if (panel.alert != null) gaps.note('option', 'alert');
+  if (panel.timeCompare !== '') gaps.note('option', 'timeCompare');
+  if (!['', 'now'].includes(panel.timeTo)) gaps.withhold('option', 'timeTo');
   return {
     ...rest,
     kind: kind === 'lines' && stack !== 'none' ? 'stacked' : kind,
@@ -202,13 +209,13 @@ export const panelOf = (json: unknown, place: NonNullable<Panel['place']>, typeO
   return {
     kind: 'unsupported',
     title: panel.title.slice(0, 500),
-    description: panel.description || undefined,
+    description: [panel.subtitle, panel.description].filter(Boolean).join('\n') || undefined,
     ...placed(panel.type === 'row' ? { x: 0, w: COLUMNS, h: 1 } : place),
     queries: [],
     unit: null,
     text: '',
     repeat: panel.repeat === '' ? undefined : { variable: panel.repeat, perRow },
     ...contentOf(json, panel, typeOf, gaps),
-    gaps: unlessEmpty(gaps.list()),
+    gaps: unlessEmpty([...gaps.list(), ...panel.gaps]),
   };
 };

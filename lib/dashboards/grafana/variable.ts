@@ -29,12 +29,21 @@ export const VariableSchema = object({
   auto_count: number,
   auto_min: text,
   filters: list(anything),
+  baseFilters: list(anything),
+  staticOptions: list(anything),
+  valuesFormat: text,
   options: list(object({ value: text })),
   current: object({
     value: z.union([z.string().transform((value) => [value]), z.array(z.string())]).catch([]),
   }),
 });
 type GrafanaVariable = z.output<typeof VariableSchema>;
+
+/** Whether Grafana adds the filters or the grouping of a variable to every query. */
+export const isFiltering = ({ type, filters, baseFilters, current }: GrafanaVariable): boolean =>
+  type === 'groupby'
+    ? current.value.some(Boolean)
+    : type === 'adhoc' && filters.length + baseFilters.length > 0;
 
 /** Null: it is none of the queries that Grafana has for Prometheus and Loki. */
 const lookupOf = (query: string): Partial<Variable> | null => {
@@ -86,7 +95,7 @@ const valuesOf = (variable: GrafanaVariable, source: string, gaps: Gaps): Partia
       return { value: current.value[0] ?? query, isText: true };
     case 'custom':
     case 'switch':
-      return listOf(variable, gaps);
+      return variable.valuesFormat === 'json' ? null : listOf(variable, gaps);
     case 'interval':
       return {
         ...listOf(variable, gaps),
@@ -97,6 +106,7 @@ const valuesOf = (variable: GrafanaVariable, source: string, gaps: Gaps): Partia
     case 'query': {
       const lookup = lookupOf(query.trim());
       if (lookup === null || !gaps.accepts(regex)) return null;
+      if (variable.staticOptions.length > 0) gaps.note('option', `$${variable.name}: staticOptions`);
       return {
         ...lookup,
         language: source === 'loki' ? 'logql' : undefined,

@@ -5,6 +5,7 @@ import type { Shown } from '#lib/dashboards/display.ts';
 import { missingReadingOf, readingsOf } from '#lib/dashboards/readings.ts';
 import type { Reading } from '#lib/dashboards/readings.ts';
 import { isLast, sum } from '#lib/dashboards/reducers.ts';
+import type { Tone } from '#lib/dashboards/style.ts';
 import { visible } from '#lib/messages/visible.ts';
 
 import { colourOf, FILLS } from './colours.ts';
@@ -14,9 +15,11 @@ const MAX_SHOWN = 100;
 const ARC = 'M6 50a44 44 0 0 1 88 0';
 const OUTER_ARC = 'M-1 50a51 51 0 0 1 102 0';
 
+const isAlarming = (tone: Tone): tone is 'warning' | 'critical' => tone === 'warning' || tone === 'critical';
+
 /** A value. Past a threshold it has a mark as well as a colour. */
 export const Toned = ({ text, tone }: Shown) =>
-  tone === 'warning' || tone === 'critical' ? (
+  isAlarming(tone) ? (
     <span
       className={`inline-flex items-center gap-1 ${tone === 'warning' ? 'text-suspect-ink' : 'text-down-ink'}`}
       data-tone={tone}
@@ -68,7 +71,7 @@ const Numbers = ({
           <dd
             className="leading-tight font-semibold"
             style={{
-              fontSize: `clamp(11px, ${160 / (reading.text.length + 1)}cqw, ${height < 50 || panel.kind === 'gauge' ? 20 : 30}px)`,
+              fontSize: `clamp(11px, ${160 / (reading.text.length + (isAlarming(reading.tone) ? 3 : 1))}cqw, ${height < 50 || panel.kind === 'gauge' ? 20 : 30}px)`,
             }}
           >
             {panel.kind === 'gauge' && <Arc reading={reading} height={Math.max(24, height - 50)} />}
@@ -153,7 +156,13 @@ export const NoData = ({ panel, reader, height }: Pick<Drawn, 'panel' | 'reader'
   if (!isReduced(panel.kind)) return <p className="text-ink-3">{visible(panel.style?.noValue ?? usual)}</p>;
   const reading = missingReadingOf(panel, usual, reader);
   if (reading.text !== usual || reading.tone !== 'neutral')
-    return <Numbers readings={[reading]} panel={panel} height={height} />;
+    return (
+      <>
+        <Numbers readings={[reading]} panel={panel} height={height} />
+        {/* A text such as "0" would pass for a measurement. */}
+        {/\d/.test(reading.text) && <p className="note">{usual}</p>}
+      </>
+    );
   return (
     <p className="leading-tight text-ink-3">
       {usual}

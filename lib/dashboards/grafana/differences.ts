@@ -1,10 +1,12 @@
+import { isLast } from '../reducers.ts';
 import { anything, list, object, record, text } from './json.ts';
 import type { Json } from './json.ts';
 
-/** Ways in which Quorate draws an imported dashboard differently. None of them changes a number. */
+/** Ways in which Quorate draws an imported dashboard differently. None of them makes a number wrong. */
 export const DIFFERENCES = [
   'tabs',
   'tables',
+  'last',
   'gradients',
   'colours',
   'lines',
@@ -37,10 +39,13 @@ const isSet = (value: unknown): boolean =>
 
 const differenceOf = (name: string, value: unknown, type: string): Difference | null => {
   if (!isSet(value)) return null;
-  const { mode, show } = record.parse(value);
+  const { mode, show, calcs } = record.parse(value);
   switch (name) {
     case 'isTab':
       return 'tabs';
+    case 'reduceOptions':
+    case 'valueName':
+      return value === 'current' || list(text).parse(calcs).some(isLast) ? 'last' : null;
     case 'links':
     case 'actions':
       return 'links';

@@ -211,6 +211,8 @@ export const fieldConfigOf = (
       if (Object.keys(style).length === 0) return [];
       if (matcher !== null)
         return matcher.by !== 'pattern' || gaps.accepts(text.parse(options)) ? { ...matcher, style } : [];
+      // It only takes a series out of the legend, as Grafana's migration of old graphs does for those that are all zero.
+      if (style.isHidden === false && Object.keys(style).length === 1) return [];
       if (['unit', 'stack', 'mappings', 'name'].some((key) => key in style))
         gaps.withhold('option', `overrides ${id}`);
       else gaps.note('option', `overrides ${id}`);

@@ -141,7 +141,21 @@ test('what is only drawn differently is listed once for the dashboard, and not i
       { fieldConfig: { defaults: { custom: { drawStyle: 'bars', spanNulls: true, fillOpacity: 9 } } } },
       ['lines', 'gaps', 'style'],
     ],
-    [{ type: 'stat', options: { graphMode: 'area' } }, ['sparklines']],
+    [
+      {
+        options: { legend: { calcs: [] } },
+        fieldConfig: {
+          overrides: [
+            { matcher: { id: 'byValue' }, properties: [{ id: 'custom.hideFrom', value: { legend: true } }] },
+          ],
+        },
+      },
+      ['style'],
+    ],
+    [
+      { type: 'stat', options: { graphMode: 'area', reduceOptions: { calcs: ['lastNotNull'] } } },
+      ['last', 'sparklines'],
+    ],
     [{ type: 'singlestat', sparkline: { show: false } }, []],
     [{ type: 'gauge', fieldConfig: { defaults: { color: { mode: 'continuous-reds' } } } }, ['gradients']],
     [{ type: 'table', targets: [query('a'), query('b')] }, ['tables']],

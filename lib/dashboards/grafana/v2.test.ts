@@ -118,7 +118,7 @@ test('each version of the v2 format gives the same dashboard as the classic one,
 
 test('nested tabs and rows become sections, and a row without a header stays out of the one before it', () => {
   const { draft, differences } = imported({
-    elements: stats('a', 'b', 'c', 'd', 'e', 'f'),
+    elements: stats('a', 'b', 'c', 'd', 'e', 'f', 'g'),
     layout: rows(
       {
         hideHeader: true,
@@ -134,7 +134,13 @@ test('nested tabs and rows become sections, and a row without a header stays out
         title: '$host',
         repeat: { value: 'host' },
         collapse: true,
-        layout: tabs({ title: 'CPU', layout: auto('c', 'd') }, { title: 'Disk', layout: auto('e') }),
+        layout: tabs(
+          {
+            title: 'CPU',
+            layout: rows({ hideHeader: true, layout: auto('c') }, { hideHeader: true, layout: auto('d') }),
+          },
+          { title: 'Disk', layout: auto('e', 'g') },
+        ),
       },
       {
         hideHeader: true,
@@ -156,9 +162,10 @@ test('nested tabs and rows become sections, and a row without a header stays out
       ['b', { x: 0, w: 9, h: 2 }, undefined],
       ['$host / CPU', 'host', true],
       ['c', { x: 0, w: 8, h: 9 }, undefined],
-      ['d', { x: 8, w: 8, h: 9 }, undefined],
+      ['d', { x: 0, w: 8, h: 9 }, undefined],
       ['$host / Disk', 'host', true],
       ['e', { x: 0, w: 8, h: 9 }, undefined],
+      ['g', { x: 8, w: 8, h: 9 }, undefined],
       ['', undefined, undefined],
       ['f', { x: 0, w: 12, h: 3 }, 2],
     ],

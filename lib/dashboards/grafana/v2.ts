@@ -40,9 +40,9 @@ const rowOf = ({ groups }: Grid): Json => {
   };
 };
 
-/** A row without a header needs a section only to end the one before it, or to be repeated or explained. */
-const needsRow = ({ groups }: Grid, index: number): boolean =>
-  index > 0 || groups.some((group) => !group.hideHeader || group.repeat.value !== '' || isConditional(group));
+/** What decides the section of a grid. A row without a header counts only if it is repeated or conditional. */
+const ownerOf = (grid?: Grid): Group | undefined =>
+  grid?.groups.findLast((group) => !group.hideHeader || group.repeat.value !== '' || isConditional(group));
 
 /**
  * The variables of rows and tabs become the dashboard's.
@@ -85,13 +85,13 @@ export const classicOf = (json: unknown, gaps: Gaps): Json => {
   const unplaced = new Map(Object.entries(elements));
   const panels = grids.flatMap((grid, i): Json[] => {
     const misread = misreadIn(grid, kept);
-    const members = grid.items.flatMap((item) => {
+    const members = grid.items.flatMap((item): Json[] => {
       const element = unplaced.get(item.name);
-      if (unplaced.delete(item.name)) return panelOf(item, element, misread);
+      if (unplaced.delete(item.name)) return [panelOf(item, element, misread)];
       gaps.note('option', `layout: ${item.name}`);
       return [];
     });
-    return needsRow(grid, i) ? [rowOf(grid), ...members] : members;
+    return ownerOf(grid) === ownerOf(grids[i - 1]) ? members : [rowOf(grid), ...members];
   });
   for (const [name, element] of unplaced)
     gaps.note('option', `elements: ${NamedSchema.parse(element).spec.title || name}`);

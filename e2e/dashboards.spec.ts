@@ -117,3 +117,57 @@ test('a dashboard is built with a preview, arranged by keyboard and mouse, and e
   expect(copy.panels).toEqual(await stored());
   for (const each of [id, copy.id]) await sample.change(`DELETE /api/dashboards/${each}`);
 });
+
+const backupsAs = (warning: string): string => `
+apiVersion: dashboard.grafana.app/v2
+kind: Dashboard
+spec:
+  title: Backups
+  timeSettings: { from: now-6h }
+  layout: { kind: GridLayout, spec: { items: [{ spec: { element: { name: wal }, x: 0, y: 0, width: 6, height: 2 } }] } }
+  elements:
+    wal:
+      spec:
+        data: { spec: { queries: [{ spec: { query: { spec: { expr: no_such_metric, legendFormat: Archive } } } }] } }
+        vizConfig:
+          group: stat
+          spec:
+            fieldConfig:
+              defaults: { mappings: [{ type: special, options: { match: 'null', result: { text: ${warning}, color: red } } }] }
+`;
+
+test('an untitled panel from a v2 file keeps its name and its warning, and a second import replaces the first', async ({
+  page,
+  sample,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const send = async (warning: string): Promise<void> => {
+    await openPage(page, `${sample.url}/dashboards`);
+    await button('Import from Grafana').click();
+    const buffer = Buffer.from(`\uFEFF${backupsAs(warning)}`, 'utf16le');
+    await page
+      .getByLabel('YAML or JSON file')
+      .setInputFiles({ name: 'backups.yaml', mimeType: 'application/yaml', buffer });
+    await button('Import').click();
+  };
+  await send('No backups');
+  await expect(page.getByRole('dialog')).toContainText('The saved time range');
+  await page.getByRole('link', { name: 'Open dashboard' }).click();
+  const panel = page.getByRole('group', { name: 'Archive' });
+  await expect(panel.locator('dd [data-tone=critical]')).toHaveText('No backups');
+  await expect(panel.getByRole('term')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByTestId('panels')).not.toContainText('Number');
+  expect(await faultsOf(page)).toEqual([]);
+  await button('Edit').click();
+  await expect(button('Move Archive')).toBeVisible();
+  const { pathname } = new URL(page.url());
+
+  await send('0 archived');
+  await expect(button('Replace it')).toBeVisible();
+  expect(await faultsOf(page)).toEqual([]);
+  await button('Replace it').click();
+  await page.getByRole('link', { name: 'Open dashboard' }).click();
+  await expect(panel).toContainText(/0 archived.*No data/);
+  expect(new URL(page.url()).pathname).toBe(pathname);
+  await sample.change(`DELETE /api${pathname}`);
+});

@@ -164,3 +164,34 @@ test('a Grafana dashboard is imported, whatever its panels are, and can then be 
   ]);
   assert.deepEqual(await list(), []);
 });
+
+test('an import adds a dashboard, unless it names one to replace, which keeps its id', async () => {
+  const post = 'POST /api/dashboards/grafana';
+  const hosts = (title: string) => ({
+    body: { title: 'Hosts', time: { from: 'now-1h' }, panels: [{ type: 'text', title }] },
+  });
+  const first = await read(DashboardSchema, post, hosts('First'));
+  assert.partialDeepStrictEqual(first, { missing: [], differences: [{ what: 'time' }] });
+  const second = await read(DashboardSchema, post, hosts('Second'));
+  await read(DashboardSchema, `${post}?replace=${first.id}`, hosts('Third'));
+  await assertRejected([
+    [`${post}?replace=gone`, 404, 'not-found', 'gone', hosts('Fourth')],
+    [`${post}?replace=${first.id}`, 400, 'bad-request', 'isn’t a Grafana dashboard', { body: {} }],
+  ]);
+  assert.equal((await list()).length, 2);
+  const AuditSchema = z.object({
+    changes: z.array(z.object({ action: z.string(), before: z.string().nullable() })),
+  });
+  const [replaced, added] = (await read(AuditSchema, 'GET /api/audit?limit=2')).changes;
+  assert.deepEqual([replaced?.action, added?.action], ['changed', 'created']);
+  assert.match(replaced?.before ?? '', /title: First/);
+  for (const [{ id }, version, title] of [
+    [first, 2, 'Third'],
+    [second, 1, 'Second'],
+  ] as const)
+    assert.partialDeepStrictEqual(await read(DashboardSchema, `GET /api/dashboards/${id}`), {
+      version,
+      panels: [{ title }],
+    });
+  await removeAll();
+});

@@ -84,3 +84,11 @@ test('a body of more than 4 MiB is refused before all of it has arrived', async 
   await assert.rejects(bodyOf(request, schema), { code: 'too-large' });
   assert.ok(sent < 80, `${sent} parts were read`);
 });
+
+test('a body may be a file with a byte order mark, also in UTF-16', async () => {
+  for (const encoding of ['utf8', 'utf16le'] as const) {
+    const body = Buffer.from('\uFEFF{"name":"订单"}', encoding);
+    const request = new Request('http://127.0.0.1/', { method: 'POST', body });
+    assert.deepEqual(await bodyOf(request, z.unknown()), { name: '订单' });
+  }
+});

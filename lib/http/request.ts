@@ -4,6 +4,7 @@ import type { z } from 'zod';
 
 import { LANGS } from '#lib/messages/lang.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
 import { Problem } from './problem.ts';
@@ -71,11 +72,9 @@ export const bytesOf = async (request: Request, maxBytes: number): Promise<Uint8
   return room === undefined ? new Reservation('request').during(read) : read(room);
 };
 
-const UTF_8 = new TextDecoder('utf-8', { fatal: false });
-
-/** Reads a body as text, up to 4 MiB. */
+/** Reads a body as text, up to 4 MiB. It may be a file as somebody saved it. */
 export const textOf = async (request: Request): Promise<string> =>
-  UTF_8.decode(await bytesOf(request, BODY_LIMIT_BYTES));
+  decodeText(await bytesOf(request, BODY_LIMIT_BYTES));
 
 /**
  * Validates data from a request. Throws a problem that names the invalid field.

@@ -118,7 +118,10 @@ test('client credentials are exchanged for one token until it expires', async ()
       requests.push(`${request.headers.authorization ?? 'in the body'} ${body}`);
       const isAllowed = body.includes('client_secret=s3cret');
       response
-        .writeHead(isAllowed ? 200 : 401, { 'content-type': 'application/json' })
+        .writeHead(isAllowed ? 200 : 401, {
+          'content-type': 'application/json',
+          'www-authenticate': 'Basic realm="login"',
+        })
         .end(
           isAllowed
             ? `{"access_token":"t${requests.length}","token_type":"Bearer","expires_in":3600}`

@@ -151,6 +151,14 @@ test('each link of a delivered alert arrives at its place, with each way to log 
     }
 });
 
+test('a link to a graph of Prometheus leads through the login to Explore', async ({ page }) => {
+  const { port, url, product } = await startCompany();
+  kept(await PROXIES.nothing(port, product.url));
+  await openPage(page, `${url}/graph?g0.expr=up+%3D%3D+0&g0.tab=1`);
+  await WAYS.provider(page);
+  await expect(page.getByRole('textbox', { name: 'Expression' }).first()).toHaveText('up == 0');
+});
+
 test('several tabs log in at once, also from another address and after the session has ended', async ({
   context,
 }) => {

@@ -28,6 +28,7 @@ self.addEventListener('push', (event) => {
 const respond = (action, { receiver, token }) =>
   fetch(`api/responses/${token}`, {
     method: 'POST',
+    redirect: 'error',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({
       action,
@@ -35,7 +36,7 @@ const respond = (action, { receiver, token }) =>
       until: action === 'silence' ? new Date(Date.now() + SILENCE_MS).toISOString() : null,
     }),
   }).then(
-    ({ ok }) => ok,
+    ({ status }) => status === 204, // the login page of a proxy is a success, too
     () => false,
   );
 

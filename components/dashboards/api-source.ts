@@ -1,7 +1,7 @@
 import type { Scope } from '#lib/dashboards/questions.ts';
 import { scrapeIntervals } from '#lib/dashboards/questions.ts';
 import type { Labels, Source } from '#lib/dashboards/source.ts';
-import { withBasePath } from '#lib/model/base-path.ts';
+import { fetchOwn } from '#lib/view/client/http.ts';
 import { queryLogs } from '#lib/view/client/loki.ts';
 import { queryAt, queryRange, successOf } from '#lib/view/client/prometheus.ts';
 import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
@@ -10,7 +10,7 @@ import type { QueryAnswer } from '#lib/view/client/prometheus.ts';
 const MAX_SELECTOR = 2000;
 
 const read = async <Data>(path: string, init: RequestInit = {}): Promise<Data | undefined> =>
-  (await successOf<Data>(await fetch(withBasePath(path), init))).data;
+  (await successOf<Data>(await fetchOwn(path, init))).data;
 
 /** Quorate's own metrics and logs. */
 export const apiSource: Source<QueryAnswer> = {

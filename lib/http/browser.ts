@@ -2,6 +2,10 @@
 export const isBrowser = (headers: Pick<Headers, 'get'>): boolean =>
   headers.get('sec-fetch-site') !== null || headers.get('user-agent')?.startsWith('Mozilla/') === true;
 
+/** Whether somebody has opened an address in a browser, and expects a page. */
+export const isNavigation = ({ method, headers }: Request): boolean =>
+  method === 'GET' && isBrowser(headers) && headers.get('accept')?.startsWith('text/html') === true;
+
 /** Turns a 401 into a 403 for a browser that has sent the password of a proxy, because a 401 makes it forget that. */
 export const keepingProxyLogin = ({ headers }: Request, response: Response): Response => {
   if (response.status !== 401 || !headers.has('authorization') || !isBrowser(headers)) return response;

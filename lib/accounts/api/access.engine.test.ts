@@ -346,3 +346,18 @@ test('an embed is read as nobody, whatever session or token comes with it', () =
         anonymous(false),
       );
 });
+
+test('a link to a route leads a browser through the login, and programs get their error', async () => {
+  settings.isAnonymousReader = false;
+  const open = (address: string, agent: string) =>
+    handle(
+      new Request(`http://127.0.0.1:9320${address}`, {
+        headers: { 'user-agent': agent, accept: 'text/html' },
+      }),
+    );
+  for (const address of ['/graph?g0.expr=up%3D%3D0&g0.tab=1', '/targets', '/api/nodes']) {
+    const { headers } = await open(address, 'Mozilla/5.0');
+    assert.equal(headers.get('location'), `/login?${new URLSearchParams({ to: address })}`);
+    assert.equal((await open(address, 'Java/17')).status, 401);
+  }
+});

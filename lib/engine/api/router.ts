@@ -3,7 +3,9 @@ import 'server-only';
 import { admit, runAs } from '#lib/accounts/api/access.ts';
 import { audited, isAudited } from '#lib/accounts/api/audit.ts';
 import type { OwnApi } from '#lib/accounts/api/audit.ts';
+import { loginUrl } from '#lib/accounts/api/login-page.ts';
 import { countAnonymous } from '#lib/http/anonymous-rates.ts';
+import { isNavigation } from '#lib/http/browser.ts';
 import { EMBED_CORS } from '#lib/http/framing.ts';
 import { malformedPath } from '#lib/http/malformed-path.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
@@ -50,6 +52,13 @@ const runFor = async (operation: Route, params: Params, request: Request): Promi
   const sender = admit(request, operation, params);
   if (sender instanceof Problem) {
     const { status, body } = problemOf(sender);
+    if (body.code === 'login-needed' && isNavigation(request)) {
+      const { pathname, search } = loginUrl(new URL(request.url));
+      return new Response(null, {
+        status: 303,
+        headers: { location: pathname + search, 'cache-control': 'no-store' },
+      });
+    }
     const headers = {
       'cache-control': 'no-store',
       ...(status === 401 ? { 'www-authenticate': 'Bearer' } : retryHeaders(status)),

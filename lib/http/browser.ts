@@ -1,6 +1,15 @@
-/** Whether a browser sent a request. Fetch Metadata is missing on plain HTTP, and every browser calls itself Mozilla. */
-export const isBrowser = (headers: Pick<Headers, 'get'>): boolean =>
-  headers.get('sec-fetch-site') !== null || headers.get('user-agent')?.startsWith('Mozilla/') === true;
+/** Every browser calls itself Mozilla, and so do some programs. */
+const BROWSER = /^Mozilla\/(?!.*(?:PowerShell\/|compatible;))/;
+
+/**
+ * Whether a browser sent a request for its user. A script of another origin is a program like any other.
+ * Fetch Metadata is missing on plain HTTP, where only the name tells.
+ */
+export const isBrowser = (headers: Pick<Headers, 'get'>): boolean => {
+  const site = headers.get('sec-fetch-site');
+  if (site === null) return BROWSER.test(headers.get('user-agent') ?? '');
+  return site === 'same-origin' || headers.get('sec-fetch-mode') !== 'cors';
+};
 
 /** Whether somebody has opened an address in a browser, and expects a page. */
 export const isNavigation = ({ method, headers }: Request): boolean =>

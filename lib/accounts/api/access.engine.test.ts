@@ -20,6 +20,7 @@ import { openObjects } from '#lib/storage/objects.ts';
 
 import { openAccounts } from '../accounts.ts';
 import { admit } from './access.ts';
+import { authenticate } from './authenticate.ts';
 import { mayOpenPage } from './login-page.ts';
 
 /**
@@ -360,4 +361,27 @@ test('a link to a route leads a browser through the login, and programs get thei
     assert.equal(headers.get('location'), `/login?${new URLSearchParams({ to: address })}`);
     assert.equal((await open(address, 'Java/17')).status, 401);
   }
+});
+
+test('a script with a revoked token is told so, also if it looks like a browser', async (t) => {
+  const server = await serve((request, response) => void respondToApi(request, response));
+  t.after(server.stop);
+  settings.isAnonymousReader = true;
+  for (const agent of [
+    'Mozilla/5.0 (Windows NT 10.0; Microsoft Windows 10.0.19045; en-US) PowerShell/7.4.6',
+    'Mozilla/5.0 (Windows NT; Windows NT 10.0; en-US) WindowsPowerShell/5.1.19041.5129',
+    'Mozilla/5.0 (compatible; monitor/1.0)',
+  ]) {
+    const headers = { ...revoked.headers, 'user-agent': agent };
+    const { statusCode, body } = await post(`http://${server.address}/api/embeds`, { headers });
+    assert.partialDeepStrictEqual([statusCode, await body.json()], [401, { code: 'unauthorized' }], agent);
+  }
+  const page = { 'user-agent': 'Mozilla/5.0', 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'cors' };
+  assert.equal(
+    authenticate({ headers: new Headers({ ...revoked.headers, ...page }) }),
+    null,
+    'on another site',
+  );
+  const link = { ...page, 'sec-fetch-mode': 'navigate', authorization: 'Bearer ey.of.proxy' };
+  assert.equal(authenticate({ headers: new Headers(link) })?.kind, 'anonymous', 'a link from there');
 });

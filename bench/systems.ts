@@ -5,8 +5,6 @@ import { parseArgs } from 'node:util';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import { enterNamespace } from './harness/namespace.ts';
-import { GRAY_FAULTS } from './gray/faults.ts';
-import { GRAY_HEAD, proveGray } from './gray/proof.ts';
 import { missingFor, startCluster, versionOf } from './real/cluster.ts';
 import { OPERATIONS_HEAD, proveOperations } from './real/operations-proof.ts';
 import { OPERATIONS } from './real/operations.ts';
@@ -23,9 +21,8 @@ import { proveReported, REPORTED_HEAD } from './reported/proof.ts';
  * a Markdown table. By default all systems in `bench/systems`; `node bench/systems.ts zookeeper --faults 5` runs one
  * of them briefly, with Quorate from source.
  *
- * Then it operates the secured clusters in `bench/operations`, where the writes of their own clients are the judge.
- * Last, those clusters get the gray failures in `bench/gray`. `--only faults`, `--only operations` and `--only gray` run
- * one part. `--operation grow` and `--gray stalled-disk` choose within a part, the latter by the start of a name.
+ * Then it changes the members of the clusters in `bench/conformance/systems`, where the writes of their own clients are the
+ * judge. `--only faults` and `--only operations` run one part, and `--operation grow` one change.
  * `--only reported` stages the faults from public reports in `bench/reported`, and `--case NAME` one of them.
  */
 const { values, positionals } = parseArgs({
@@ -33,18 +30,12 @@ const { values, positionals } = parseArgs({
   options: {
     only: { type: 'string' },
     operation: { type: 'string', multiple: true },
-    gray: { type: 'string', multiple: true },
     case: { type: 'string', multiple: true },
     faults: { type: 'string' },
     built: { type: 'boolean', default: false },
   },
 });
 const FAULTS = 27;
-const grayFaults = (values.gray ?? ['']).flatMap((start) => {
-  const found = GRAY_FAULTS.filter(({ name }) => name.startsWith(start));
-  if (found.length === 0) throw new Error(`--gray takes ${GRAY_FAULTS.map(({ name }) => name).join(', ')}`);
-  return found;
-});
 
 enterNamespace(true);
 
@@ -58,7 +49,7 @@ const load = async <Module>(name: string, part: string): Promise<Module[]> => {
   return Promise.all(chosen.map((file) => import(path.join(folder, file)) as Promise<Module>)); // all export the same
 };
 const systems = await load<{ system: RealSystem }>('systems', 'faults');
-const operated = await load<{ secured: Secured }>('operations', 'operations');
+const operated = await load<{ secured: Secured }>('conformance/systems', 'operations');
 
 const quantile = (delays: readonly number[], q: number): string =>
   delays.length === 0 ? '–' : `${delays.toSorted((a, b) => a - b)[Math.ceil(delays.length * q) - 1]} ms`;
@@ -132,12 +123,6 @@ for (const { secured } of operated)
   areRight =
     (await proveOperations(secured, operations, values.built, (cells) => console.log(row(cells)))) &&
     areRight;
-
-const broken = await load<{ secured: Secured }>('operations', 'gray');
-if (broken.length > 0) console.log(`\n${row(GRAY_HEAD)}\n${row(GRAY_HEAD.map(() => '---'))}`);
-for (const { secured } of broken)
-  areRight =
-    (await proveGray(secured, grayFaults, values.built, (cells) => console.log(row(cells)))) && areRight;
 
 const reported = (await load<Cases>('reported/cases', 'reported')).flatMap(({ secured, cases }) =>
   cases.map((fault) => ({ secured, fault })),

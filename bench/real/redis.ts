@@ -4,7 +4,7 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { redisCommand, REDIS } from '../harness/redis.ts';
 import type { Secrets } from './secrets.ts';
 import { MAX_CONNECTIONS, run, WRITE_MS, WRITER } from './secured-system.ts';
-import type { GrayTarget, SecuredSystem } from './secured-system.ts';
+import type { SecuredSystem } from './secured-system.ts';
 import type { Member } from './system.ts';
 
 /** What the secured Redis with Sentinel and Redis Cluster share. */
@@ -71,12 +71,16 @@ export const restoring =
     });
   };
 
-/** @param rights the commands of the write check */
-export const grayTarget = (secrets: Secrets, port: number, rights: string): GrayTarget => ({
+/** How servers take clients. @param rights the commands of the write check */
+export const serving = (
+  secrets: Secrets,
+  port: number,
+  rights: string,
+): Pick<SecuredSystem, 'clientPort' | 'replicationPort' | 'leads' | 'writeCheck'> => ({
   clientPort: port,
   replicationPort: port,
   leads: async ({ address }) => (await cli(secrets, `-h ${address} -p ${port} ROLE`)).startsWith('master'),
-  prepare: async (all) => {
+  writeCheck: async (all) => {
     const lines = [
       `ACL SETUSER ${WRITER.username} on >${WRITER.password} ~quorate:write-check* ${rights}`,
       // Otherwise no write would wait for the disk.

@@ -4,20 +4,6 @@ import { promisify } from 'node:util';
 import type { Secrets } from './secrets.ts';
 import type { Member, RealSystem } from './system.ts';
 
-/** What the faults in `bench/gray` need to know about a system. */
-export interface GrayTarget {
-  readonly clientPort: number;
-  readonly replicationPort: number;
-  /** How much later than other faults the write check may notice a full disk, by design. Absent: no later. */
-  readonly fullDiskLateMs?: number;
-  /** Asks a member whether it leads. */
-  readonly leads: (member: Member) => Promise<boolean>;
-  /** Prepares the running cluster, and gives the write check the least rights. @returns the keys of `write_check` */
-  readonly prepare: (all: readonly Member[]) => Promise<object>;
-  /** Occupies one connection until the server or the signal ends it. Absent: an idle TLS connection does. */
-  readonly holdConnection?: (member: Member, signal: AbortSignal) => Promise<unknown>;
-}
-
 /** A real system with TLS and logins, its own client, and what operators do to it. Calls that fail are repeated. */
 export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'version' | 'programs' | 'join'> {
   /** How many members it starts with. */
@@ -34,8 +20,18 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly setPassword?: (password: string, all: readonly Member[]) => Promise<unknown>;
   /** Makes a member use the new certificate. Absent: that takes a restart. */
   readonly reloadCertificate?: (member: Member) => Promise<unknown>;
-  /** Absent: it gets no gray failures. */
-  readonly gray?: GrayTarget;
+  readonly clientPort: number;
+  readonly replicationPort: number;
+  /** How much later than other faults the write check may notice a full disk, by design. Absent: no later. */
+  readonly fullDiskLateMs?: number;
+  /** Asks a member whether it leads. Absent: all members are equal. */
+  readonly leads?: (member: Member) => Promise<boolean>;
+  /** Gives the write check the least rights in the running cluster. @returns the keys of `write_check` */
+  readonly writeCheck?: (all: readonly Member[]) => Promise<object>;
+  /** Occupies one connection until the server or the signal ends it. Absent: an idle TLS connection does. */
+  readonly holdConnection?: (member: Member, signal: AbortSignal) => Promise<unknown>;
+  /** What an operator must do before members that were killed can form a cluster again. Absent: nothing. */
+  readonly beforeRestart?: (killed: readonly Member[], all: readonly Member[]) => Promise<unknown>;
   /** Changes of membership. Absent: they aren't tried. */
   readonly membership?: {
     /** Called before the member starts. */
@@ -51,7 +47,7 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   ) => Promise<unknown>;
 }
 
-/** What each file in `bench/operations` exports as `secured`. */
+/** What each file in `bench/conformance/systems` exports as `secured`. */
 export type Secured = (secrets: Secrets) => SecuredSystem;
 
 /** Runs a client. @returns its output */

@@ -1,4 +1,4 @@
-import type { Notice } from '../gray/outcome.ts';
+import type { Notice } from '../conformance/outcome.ts';
 import type { Member } from '../real/system.ts';
 import type { Verdict, Write } from '../real/write-judge.ts';
 

@@ -5,10 +5,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
-import { mountDisk } from '../gray/faults.ts';
-import { noticesOf, notifyAtOnce } from '../gray/notices.ts';
-import { timelineOf } from '../gray/timeline.ts';
-import type { Watcher } from '../gray/timeline.ts';
+import { mountDisk } from '../conformance/faults.ts';
+import { noticesOf, notifyAtOnce } from '../conformance/notices.ts';
+import { timelineOf } from '../conformance/timeline.ts';
+import type { Watcher } from '../conformance/timeline.ts';
 import { createHosts, NFT } from '../harness/hosts.ts';
 import { isInNamespace } from '../harness/namespace.ts';
 import { startReceiver } from '../harness/receiver.ts';
@@ -32,7 +32,7 @@ const START_MS = 60_000;
 const sceneOf = (operator: Operator, secrets: Secrets): Promise<Scene> =>
   eventually('a leader', async () => {
     const { members: all, system } = operator;
-    const leads = await Promise.all(all.map(async (member) => system.gray?.leads(member) ?? true));
+    const leads = await Promise.all(all.map(async (member) => system.leads?.(member) ?? true));
     const leader = all[leads.indexOf(true)];
     const [follower, other] = all.filter((member) => member !== leader);
     return leader && follower && other && { leader, follower, other, all, operator, secrets };
@@ -48,7 +48,7 @@ const isLeaderWrong = async (
 ): Promise<boolean> => {
   const shown = (await product?.get<ClusterRowDto>(`/api/clusters/${system.id}`))?.leader?.node ?? '';
   const leader = all.find((member) => names(shown, member));
-  return leader !== undefined && (await system.gray?.leads(leader).catch(() => null)) === false;
+  return leader !== undefined && (await system.leads?.(leader).catch(() => null)) === false;
 };
 
 /** Watches a fault that has just begun. @returns Quorate's mistakes @throws Error if the client sees something else */
@@ -103,7 +103,7 @@ export const proveReported = async (
   const cleanUps: unknown[] = [() => monitor.stop(), receiver.stop, ...operator.members.map(mountDisk)];
   try {
     await operator.begin();
-    const writeCheck = await system.gray?.prepare(operator.members);
+    const writeCheck = await system.writeCheck?.(operator.members);
     const scene = await sceneOf(operator, secrets);
     await fault.prepare?.(scene);
     await monitor.start({

@@ -1,7 +1,7 @@
 import { run } from '../../real/secured-system.ts';
 import type { Case } from '../case.ts';
 
-export { secured } from '../../operations/consul.ts';
+export { secured } from '../../conformance/systems/consul.ts';
 
 export const cases: readonly Case[] = [
   {

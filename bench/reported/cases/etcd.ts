@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 
 import type { Case } from '../case.ts';
 
-export { secured } from '../../operations/etcd.ts';
+export { secured } from '../../conformance/systems/etcd.ts';
 
 export const cases: readonly Case[] = [
   {

@@ -3,9 +3,9 @@ import { connect } from 'node:net';
 
 import { delaySyncs, STALLED_MS } from '../../harness/slow-disk.ts';
 import type { Case } from '../case.ts';
-import { admin } from '../mongodb.ts';
+import { admin } from '../../conformance/systems/mongodb.ts';
 
-export { secured } from '../mongodb.ts';
+export { secured } from '../../conformance/systems/mongodb.ts';
 
 export const cases: readonly Case[] = [
   {

@@ -3,11 +3,11 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from '@nats-io/transport-node';
 import type { NatsConnection } from '@nats-io/transport-node';
 
-import { fillDisk } from '../../gray/faults.ts';
+import { fillDisk } from '../../conformance/faults.ts';
 import type { Member } from '../../real/system.ts';
 import type { Case, Scene } from '../case.ts';
 
-export { secured } from '../../operations/nats.ts';
+export { secured } from '../../conformance/systems/nats.ts';
 
 const connectTo = ({ address }: Member, { secrets }: Scene): Promise<NatsConnection> =>
   connect({ servers: address, user: 'app', pass: 'app', tls: { caFile: secrets.ca }, reconnect: false });

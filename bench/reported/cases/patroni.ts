@@ -5,7 +5,7 @@ import { run } from '../../real/secured-system.ts';
 import type { Member } from '../../real/system.ts';
 import type { Case } from '../case.ts';
 
-export { secured } from '../../operations/patroni.ts';
+export { secured } from '../../conformance/systems/patroni.ts';
 
 const sql = ({ address }: Member, ...lines: string[]): Promise<string> =>
   run([

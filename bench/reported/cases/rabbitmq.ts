@@ -1,9 +1,9 @@
 import { rm, writeFile } from 'node:fs/promises';
 
-import { call, evaluate } from '../../operations/rabbitmq.ts';
+import { call, evaluate } from '../../conformance/systems/rabbitmq.ts';
 import type { Case } from '../case.ts';
 
-export { secured } from '../../operations/rabbitmq.ts';
+export { secured } from '../../conformance/systems/rabbitmq.ts';
 
 /** Its supervisor gives up after a few crashes. */
 const CRASH_MESSAGE_STORE = `[begin catch exit(rabbit_vhost_msg_store:vhost_store_pid(<<"/">>, msg_store_persistent), kill),

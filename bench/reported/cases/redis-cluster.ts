@@ -1,6 +1,6 @@
 import type { Case } from '../case.ts';
 
-export { secured } from '../../operations/redis-cluster.ts';
+export { secured } from '../../conformance/systems/redis-cluster.ts';
 
 export const cases: readonly Case[] = [
   {

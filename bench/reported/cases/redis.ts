@@ -1,4 +1,4 @@
-import { secured as withLeastRights } from '../../operations/redis.ts';
+import { secured as withLeastRights } from '../../conformance/systems/redis.ts';
 import { ADMIN_PASSWORD, cli, command } from '../../real/redis.ts';
 import type { Secured } from '../../real/secured-system.ts';
 import type { Case } from '../case.ts';

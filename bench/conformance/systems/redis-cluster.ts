@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 
-import { REDIS } from '../harness/redis.ts';
+import { REDIS } from '../../harness/redis.ts';
 import {
   ADMIN_PASSWORD,
   cli,
   command,
   configure,
-  grayTarget,
+  serving,
   restoring,
   seededAt,
   userLines,
-} from '../real/redis.ts';
-import { VALUE } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
+} from '../../real/redis.ts';
+import { VALUE } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
 
 const PORT = 6379;
 /** One in each third of the slots. */
@@ -44,7 +44,7 @@ export const secured: Secured = (secrets) => ({
   write: async ([any]) => {
     for (const key of KEYS) await command(secrets, `${any?.address}`, PORT, `SET ${key} ${VALUE}`);
   },
-  gray: grayTarget(secrets, PORT, '+set +cluster|slots'),
+  ...serving(secrets, PORT, '+set +cluster|slots'),
   membership: {
     add: async () => undefined,
     admit: ({ address }, [any]) =>

@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 
-import { eventually } from '../harness/wait.ts';
-import { run, WRITE_MS } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
-import { MONGOD, system } from '../systems/mongodb.ts';
+import { eventually } from '../../harness/wait.ts';
+import { run, WRITE_MS } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
+import { MONGOD, system } from '../../systems/mongodb.ts';
 
 const MAX_CONNECTIONS = 100;
 
@@ -52,10 +52,8 @@ export const secured: Secured = ({ passwordFile }) => ({
       pwd,
       roles: ['clusterMonitor', { role: 'readWrite', db: 'quorate' }],
     }),
-  gray: {
-    clientPort: 27_017,
-    replicationPort: 27_017,
-    leads: async (member) => (await admin(member, { hello: 1 })).includes('"isWritablePrimary": true'),
-    prepare: async () => ({}),
-  },
+  clientPort: 27_017,
+  replicationPort: 27_017,
+  leads: async (member) => (await admin(member, { hello: 1 })).includes('"isWritablePrimary": true'),
+  writeCheck: async () => ({}),
 });

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 
-import { REDIS } from '../harness/redis.ts';
+import { REDIS } from '../../harness/redis.ts';
 import {
   ADMIN_PASSWORD,
   cli,
   command,
   configure,
-  grayTarget,
+  serving,
   restoring,
   seededAt,
   userLines,
-} from '../real/redis.ts';
-import type { Secrets } from '../real/secrets.ts';
-import { VALUE } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+} from '../../real/redis.ts';
+import type { Secrets } from '../../real/secrets.ts';
+import { VALUE } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const [SERVER, SENTINEL] = [6379, 26_379];
 const SENTINEL_RIGHTS = ['myid', 'get-master-addr-by-name', 'master', 'replicas', 'sentinels']
@@ -58,7 +58,7 @@ export const secured: Secured = (secrets) => ({
   },
   cluster: ([seed]) => seededAt(secrets, `${seed?.address}:${SENTINEL}`),
   write: async (running) => command(secrets, await masterOf(secrets, running), SERVER, `SET now ${VALUE}`),
-  gray: grayTarget(secrets, SERVER, '+set'),
+  ...serving(secrets, SERVER, '+set'),
   membership: {
     add: async () => undefined, // it follows the master that a Sentinel names
     remove: async (member, others) => {

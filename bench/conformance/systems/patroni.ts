@@ -5,11 +5,11 @@ import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 
 import { Client } from 'pg';
 
-import { etcdOn, etcdCommand } from '../harness/etcd-command.ts';
-import { binFolder, NEEDS, PATRONI, prepare, settingsOf } from '../harness/patroni.ts';
-import { run, WRITE_MS, WRITER } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { etcdOn, etcdCommand } from '../../harness/etcd-command.ts';
+import { binFolder, NEEDS, PATRONI, prepare, settingsOf } from '../../harness/patroni.ts';
+import { run, WRITE_MS, WRITER } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const [CURL, ETCDCTL, SETPRIV] = ['/usr/bin/curl', '/usr/bin/etcdctl', '/usr/bin/setpriv'];
 
@@ -82,38 +82,36 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
       const options = `--fail --insecure --noproxy * --cert ${clientCert} --key ${key} -X POST`;
       await run([CURL, ...options.split(' '), `https://${member.address}:8008/reload`]);
     },
-    gray: {
-      clientPort: 5432,
-      replicationPort: 5432,
-      fullDiskLateMs: 60_000,
-      leads: (member) =>
-        psql([member], 'SELECT').then(
-          () => true,
-          () => false,
-        ),
-      prepare: async (all) => {
-        const { username, password } = WRITER;
-        await psql(
-          all,
-          `CREATE ROLE ${username} LOGIN PASSWORD '${password}'; CREATE SCHEMA AUTHORIZATION ${username}`,
-        );
-        return { basic_auth: WRITER, tls_config: { ca_file: ca } };
-      },
-      // Only connections that have logged in count.
-      holdConnection: async ({ address }, signal) => {
-        const client = new Client({
-          host: address,
-          user: 'postgres',
-          password: 's',
-          ssl: { ca: await readFile(ca) },
-        });
-        try {
-          await client.on('error', () => undefined).connect();
-          await once(client, 'end', { signal });
-        } finally {
-          await client.end();
-        }
-      },
+    clientPort: 5432,
+    replicationPort: 5432,
+    fullDiskLateMs: 60_000,
+    leads: (member) =>
+      psql([member], 'SELECT').then(
+        () => true,
+        () => false,
+      ),
+    writeCheck: async (all) => {
+      const { username, password } = WRITER;
+      await psql(
+        all,
+        `CREATE ROLE ${username} LOGIN PASSWORD '${password}'; CREATE SCHEMA AUTHORIZATION ${username}`,
+      );
+      return { basic_auth: WRITER, tls_config: { ca_file: ca } };
+    },
+    // Only connections that have logged in count.
+    holdConnection: async ({ address }, signal) => {
+      const client = new Client({
+        host: address,
+        user: 'postgres',
+        password: 's',
+        ssl: { ca: await readFile(ca) },
+      });
+      try {
+        await client.on('error', () => undefined).connect();
+        await once(client, 'end', { signal });
+      } finally {
+        await client.end();
+      }
     },
     // A member registers itself, and its entry expires when it stops.
     membership: { add: async () => undefined, remove: async () => undefined },

@@ -6,7 +6,7 @@ import { createHosts } from '../harness/hosts.ts';
 import { startReceiver } from '../harness/receiver.ts';
 import { delaySyncs, STALLED_MS, STRACE } from '../harness/slow-disk.ts';
 import { eventually } from '../harness/wait.ts';
-import { secured } from '../operations/etcd.ts';
+import { secured } from './systems/etcd.ts';
 import { missingFor } from '../real/cluster.ts';
 import { Monitor } from '../real/monitor.ts';
 import { Operator } from '../real/operator.ts';
@@ -34,7 +34,7 @@ const start = async (t: TestContext, password: string) => {
     await Promise.all([receiver.stop(), operator.end()]);
   });
   await operator.begin();
-  await system.gray?.prepare(operator.members);
+  await system.writeCheck?.(operator.members);
   const check = { interval: '1s', slow_after: '4s', basic_auth: { ...WRITER, password } };
   await monitor.start({
     clusters: [{ ...operator.clusterKeys(), write_check: check }],

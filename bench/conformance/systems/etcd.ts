@@ -1,9 +1,9 @@
 import { rm } from 'node:fs/promises';
 
-import { etcdOn, etcdIdentity, etcdCommand } from '../harness/etcd-command.ts';
-import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { etcdOn, etcdIdentity, etcdCommand } from '../../harness/etcd-command.ts';
+import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const ETCD = process.env.ETCD ?? '/usr/bin/etcd';
 const ETCDCTL = '/usr/bin/etcdctl';
@@ -65,20 +65,18 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
       await etcdctl(all, `user add quorate:${password}`);
     },
     reloadCertificate: async () => undefined, // it reads the file for every connection
-    gray: {
-      clientPort: 2379,
-      replicationPort: 2380,
-      leads: async (member) => (await etcdctl([member], 'endpoint status')).includes(', true, false,'),
-      prepare: async (all) => {
-        for (const line of [
-          `user add ${WRITER.username}:${WRITER.password}`,
-          'role add check',
-          'role grant-permission check write /quorate/write-check',
-          `user grant-role ${WRITER.username} check`,
-        ])
-          await etcdctl(all, line);
-        return { basic_auth: WRITER };
-      },
+    clientPort: 2379,
+    replicationPort: 2380,
+    leads: async (member) => (await etcdctl([member], 'endpoint status')).includes(', true, false,'),
+    writeCheck: async (all) => {
+      for (const line of [
+        `user add ${WRITER.username}:${WRITER.password}`,
+        'role add check',
+        'role grant-permission check write /quorate/write-check',
+        `user grant-role ${WRITER.username} check`,
+      ])
+        await etcdctl(all, line);
+      return { basic_auth: WRITER };
     },
     membership: {
       add: (member, others) => etcdctl(others, `member add ${member.name} --peer-urls=${peer(member)}`),

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 
-import { kafkaCommand } from '../harness/kafka.ts';
-import { restoreFolders } from '../java/folder-backup.ts';
-import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
-import { MAX_CONNECTIONS, VALUE, WRITE_MS } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { kafkaCommand } from '../../harness/kafka.ts';
+import { restoreFolders } from '../../java/folder-backup.ts';
+import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
+import { MAX_CONNECTIONS, VALUE, WRITE_MS } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
 const CLASSES = `${JARS}/*`;
@@ -94,19 +94,17 @@ export const secured: Secured = (secrets) => {
     }),
     write,
     setPassword: (password, all) => ask('password', all, password),
-    gray: {
-      clientPort: 9092,
-      replicationPort: 9092,
-      // The active controller. Each broker leads one of the client's partitions.
-      leads: async (member) =>
-        (await readFile(`${member.folder}/data/__cluster_metadata-0/quorum-state`, 'utf8')).includes(
-          `"leaderId":${idOf(member)},`,
-        ),
-      prepare: async (all) => {
-        await ask('topic', all, CHECK_TOPIC);
-        await ask('allow', all, 'WRITE', 'TOPIC', CHECK_TOPIC);
-        return { name: CHECK_TOPIC };
-      },
+    clientPort: 9092,
+    replicationPort: 9092,
+    // The active controller. Each broker leads one of the client's partitions.
+    leads: async (member) =>
+      (await readFile(`${member.folder}/data/__cluster_metadata-0/quorum-state`, 'utf8')).includes(
+        `"leaderId":${idOf(member)},`,
+      ),
+    writeCheck: async (all) => {
+      await ask('topic', all, CHECK_TOPIC);
+      await ask('allow', all, 'WRITE', 'TOPIC', CHECK_TOPIC);
+      return { name: CHECK_TOPIC };
     },
     membership: {
       add: async () => undefined, // it begins as an observer

@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-import { java } from '../harness/java.ts';
-import { zookeeperCommand } from '../harness/zookeeper.ts';
-import { restoreFolders } from '../java/folder-backup.ts';
-import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../java/java.ts';
-import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { java } from '../../harness/java.ts';
+import { zookeeperCommand } from '../../harness/zookeeper.ts';
+import { restoreFolders } from '../../java/folder-backup.ts';
+import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
+import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const JARS = process.env.ZOOKEEPER_JARS ?? '/no/zookeeper/jars';
 const CLASSES = `${JARS}/*`;
@@ -53,16 +53,14 @@ export const secured: Secured = (secrets) => {
       tls_config: { ca_file: secrets.ca },
     }),
     write,
-    gray: {
-      clientPort: 2281,
-      replicationPort: 2888,
-      leads: async ({ address }) => {
-        const socket = connect({ host: address, port: 2181, signal: AbortSignal.timeout(WRITE_MS) });
-        socket.write('srvr');
-        return (await text(socket)).includes('Mode: leader');
-      },
-      prepare: async () => ({ basic_auth: WRITER }),
+    clientPort: 2281,
+    replicationPort: 2888,
+    leads: async ({ address }) => {
+      const socket = connect({ host: address, port: 2181, signal: AbortSignal.timeout(WRITE_MS) });
+      socket.write('srvr');
+      return (await text(socket)).includes('Mode: leader');
     },
+    writeCheck: async () => ({ basic_auth: WRITER }),
     membership: {
       add: (member, others) => ask('add', others, serverOf(member)),
       remove: (member, others) => ask('remove', others, idOf(member)),

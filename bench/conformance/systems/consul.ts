@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 
-import { CONSUL, consulCommand } from '../harness/consul.ts';
-import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { CONSUL, consulCommand } from '../../harness/consul.ts';
+import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const POLICY =
   'agent_prefix "" { policy = "read" }\noperator = "read"\nkey "quorate/read-check" { policy = "read" }';
@@ -60,19 +60,17 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
       ]);
       accessor = next;
     },
-    gray: {
-      clientPort: 8501,
-      replicationPort: 8300,
-      leads: async (member) => (await consul([member], 'info', [])).includes('leader = true'),
-      prepare: async (all) => {
-        const credentials = randomUUID();
-        await consul(all, 'acl policy create', [
-          '-name=check',
-          '-rules=key "quorate/write-check" { policy = "write" }',
-        ]);
-        await consul(all, 'acl token create', [`-secret=${credentials}`, '-policy-name=check']);
-        return { authorization: { credentials } };
-      },
+    clientPort: 8501,
+    replicationPort: 8300,
+    leads: async (member) => (await consul([member], 'info', [])).includes('leader = true'),
+    writeCheck: async (all) => {
+      const credentials = randomUUID();
+      await consul(all, 'acl policy create', [
+        '-name=check',
+        '-rules=key "quorate/write-check" { policy = "write" }',
+      ]);
+      await consul(all, 'acl token create', [`-secret=${credentials}`, '-policy-name=check']);
+      return { authorization: { credentials } };
     },
     membership: {
       add: async () => undefined, // it joins by itself

@@ -4,10 +4,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { connect } from 'amqplib';
 
-import { eventually } from '../harness/wait.ts';
-import { run, WRITE_MS } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { eventually } from '../../harness/wait.ts';
+import { run, WRITE_MS } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 /** Where RabbitMQ 4 and Erlang are installed, as by conda-forge's `rabbitmq-server`. */
 const PREFIX = process.env.RABBITMQ ?? '/usr/local';
@@ -132,6 +132,8 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       await manage(all, 'PUT', 'users/quorate', { password, tags: 'monitoring' });
       await manage(all, 'PUT', 'permissions/%2F/quorate', { configure: '^$', write: '^$', read: '^$' });
     },
+    clientPort: 5671,
+    replicationPort: 25_672,
     reloadCertificate: (member) => call(member, 'ssl clear_pem_cache []'),
     membership: {
       add: async () => undefined, // it finds the others by its configuration

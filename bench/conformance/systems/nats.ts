@@ -3,9 +3,9 @@ import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 
 import { connect } from '@nats-io/transport-node';
 
-import { VALUE, WRITE_MS } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { VALUE, WRITE_MS } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
 
 const NATS = process.env.NATS ?? '/usr/sbin/nats-server';
 
@@ -68,6 +68,8 @@ export const secured: Secured = ({ ca, cert, key }) => {
       }),
     cluster: ([seed]) => ({ seeds: [`${seed?.address}:8222`], scheme: 'https', tls_config: { ca_file: ca } }),
     write: (running) => request(running, 'app', 'orders', { VALUE }),
+    clientPort: 4222,
+    replicationPort: 6222,
     reloadCertificate: async ({ folder }) =>
       process.kill(Number(await readFile(`${folder}/pid`, 'utf8')), 'SIGHUP'),
     membership: {

@@ -9,11 +9,11 @@ import type { Ms } from '#lib/model/time.ts';
 import { delaySyncs, STALLED_MS } from '../harness/slow-disk.ts';
 import type { Operator } from '../real/operator.ts';
 import { MAX_CONNECTIONS } from '../real/secured-system.ts';
-import type { GrayTarget } from '../real/secured-system.ts';
+import type { SecuredSystem } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
 /** Breaks one member. @returns the repair */
-type Inject = (member: Member, operator: Operator, target: GrayTarget) => Promise<() => unknown>;
+type Inject = (member: Member, operator: Operator, target: SecuredSystem) => Promise<() => unknown>;
 
 /** A gray failure: no process is killed or frozen, but clients may not get through. */
 export interface Fault {

@@ -45,6 +45,7 @@ const PROOFS: Readonly<
   notifications: { args: ['bench/notifications.ts', '--built'], isMarkdown: true },
   alertmanager: { args: ['bench/alertmanager.ts', '--built'], isMarkdown: true },
   elections: { args: ['bench/elections.ts', '--built'] },
+  conformance: { args: ['bench/conformance.ts', '--built'], isMarkdown: true },
   systems: { args: ['bench/systems.ts', '--built'], isMarkdown: true },
   requests: { args: ['bench/requests.ts'], isMarkdown: true },
   kafka: {

@@ -1,109 +1,138 @@
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, rmSync, statfsSync } from 'node:fs';
-import { appendFile } from 'node:fs/promises';
-import { setTimeout as pause } from 'node:timers/promises';
-import { connect, createSecureContext } from 'node:tls';
+import { randomUUID } from 'node:crypto';
 
 import type { Ms } from '#lib/model/time.ts';
 
-import { delaySyncs, STALLED_MS } from '../harness/slow-disk.ts';
+import { STALLED_MS } from '../harness/slow-disk.ts';
+import { eventually } from '../harness/wait.ts';
+import { YEAR_MS } from '../real/operator.ts';
 import type { Operator } from '../real/operator.ts';
-import { MAX_CONNECTIONS } from '../real/secured-system.ts';
 import type { SecuredSystem } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
-/** Breaks one member. @returns the repair */
-type Inject = (member: Member, operator: Operator, target: SecuredSystem) => Promise<() => unknown>;
+import * as inject from './injections.ts';
+import type { Injection, Repair } from './injections.ts';
+import type { Expectations } from './outcome.ts';
+import type { Scene } from './scene.ts';
+import { restartWhenAllowed } from './stops.ts';
 
-/** A gray failure: no process is killed or frozen, but clients may not get through. */
-export interface Fault {
+/** Something that happens to every system. The system's own client shows what follows from it. */
+export interface Fault extends Expectations {
   readonly name: string;
-  readonly on: 'leader' | 'follower' | 'all';
-  readonly inject: Inject;
+  /** A majority includes the leader. */
+  readonly on: 'leader' | 'follower' | 'majority' | 'all' | 'none';
+  /** It is left out for systems without this. */
+  readonly needs?: keyof SecuredSystem;
+  /** Changes the cluster before Quorate starts. */
+  readonly prepare?: (operator: Operator) => Promise<unknown>;
+  /** When it begins by itself. Absent: when it is injected. */
+  readonly beginsAt?: (operator: Operator) => Ms;
+  /** @returns the repair; null: there is none that works for all systems, so the cluster is replaced */
+  readonly inject: (victims: readonly Member[], scene: Scene) => Promise<Repair | null>;
 }
 
-const SLOW_MS = 500;
-const DISK_SIZE = 'size=1g';
-const AGAIN_MS = 500;
-const MIB = 2 ** 20;
+const SLOW_MS: Ms = 500;
+/** Long enough for the members to load a certificate, or to restart with it, and for Quorate to start. */
+const VALID_MS = { reloaded: 30_000, restarted: 90_000 };
+/** Some systems refuse to work alone. */
+const ALONE_MS: Ms = 30_000;
 
-/** Gives a member a file system of its own, which can be filled. @returns a function that unmounts it */
-export const mountDisk = ({ folder }: Member): (() => void) => {
-  mkdirSync(folder);
-  execFileSync('mount', ['-t', 'tmpfs', '-o', `${DISK_SIZE},mode=755`, 'tmpfs', folder]);
-  return () => void execFileSync('umount', ['--lazy', folder]);
+const onEach = (kind: string, injection: Injection, ...places: Fault['on'][]): Fault[] =>
+  places.map((on) => ({
+    name: `${kind}-${on}`,
+    on,
+    inject: async (victims, { operator }) => {
+      const repairs = await Promise.all(victims.map((member) => injection(member, operator)));
+      return () => Promise.all(repairs.map((repair) => repair()));
+    },
+  }));
+
+const kill: Fault['inject'] = async (victims, { operator }) => {
+  await Promise.all(victims.map((member) => operator.kill(member)));
+  return () => operator.restart(victims);
 };
 
-/** Repeats work, whether it fails or not. @returns a function that ends it */
-const repeat = (work: (signal: AbortSignal) => Promise<unknown>): (() => Promise<void>) => {
-  const ending = new AbortController();
-  const ended = (async () => {
-    while (!ending.signal.aborted) await Promise.allSettled([work(ending.signal), pause(AGAIN_MS)]);
-  })();
-  return () => {
-    ending.abort();
-    return ended;
-  };
+/** As when a server is set up again from a template for a single node. Clients go on with the others. */
+const foundOwnCluster: Fault['inject'] = async (victims, { operator, secured }) => {
+  const alone = secured(operator.secrets);
+  for (const member of victims) {
+    await inject.wipe(member, operator);
+    for (const command of await alone.programs(member, victims))
+      operator.hostOf(member).start(command, member.folder);
+  }
+  const steps = [() => alone.join?.(victims), () => alone.setPassword?.(operator.password(), victims)];
+  void (async () => {
+    for (const step of steps) await eventually('it works alone', async () => [await step()], ALONE_MS, 1000);
+  })().catch(() => undefined);
+  return null;
 };
 
-const delayDisk =
-  (delayMs: Ms): Inject =>
-  (member, operator) =>
-    delaySyncs(operator.hostOf(member).pids(), delayMs);
-
-/** The file system shrinks first, which saves memory. Like a runaway log, the ballast also takes space that is freed later. */
-export const fillDisk = async ({ folder }: Member): ReturnType<Inject> => {
-  const resize = (size: string): void => void execFileSync('mount', ['-o', `remount,${size}`, folder]);
-  const { blocks, bfree, bsize } = statfsSync(folder);
-  resize(`size=${(blocks - bfree) * bsize + MIB}`);
-  const stop = repeat(async () => {
-    for (;;) await appendFile(`${folder}/ballast`, Buffer.alloc(MIB));
-  });
-  return async () => {
-    await stop();
-    rmSync(`${folder}/ballast`);
-    resize(DISK_SIZE);
-  };
-};
-
-const addressesOf = ({ members }: Operator): string => `{ ${members.map(({ address }) => address).join()} }`;
-
-// Clients and members may share a port, so they are told apart by their addresses. Quorate is among the clients.
-const blockClients: Inject = async (member, operator, { clientPort }) =>
-  operator.hostOf(member).drop(`ip saddr != ${addressesOf(operator)} tcp dport ${clientPort}`);
-
-const blockReplication: Inject = async (member, operator, { replicationPort }) =>
-  operator.hostOf(member).drop(`iif eth0 ip saddr ${addressesOf(operator)} tcp dport ${replicationPort}`);
-
-/** Acts as a client that leaks connections. */
-const takeConnections: Inject = async (member, _operator, { clientPort, holdConnection }) => {
-  const secureContext = createSecureContext({ ecdhCurve: 'X25519:P-256' }); // the cheapest handshakes
-  const holdIdle = (signal: AbortSignal): Promise<unknown> =>
-    new Promise((resolve) => {
-      const options = {
-        host: member.address,
-        port: clientPort,
-        rejectUnauthorized: false,
-        secureContext,
-        signal,
+/** Faults after which the cluster is replaced come last. */
+export const FAULTS: readonly Fault[] = [
+  { name: 'killed-leader', on: 'leader', inject: kill },
+  ...onEach('frozen', inject.freeze, 'leader'),
+  { name: 'lost-quorum', on: 'majority', inject: kill },
+  ...onEach('cut-off', inject.cutOff, 'leader'),
+  ...onEach('replication-port', inject.blockReplication, 'follower'),
+  ...onEach('client-port', inject.blockClients, 'leader', 'all'),
+  ...onEach('stalled-disk', inject.delayDisk(STALLED_MS), 'leader', 'all'),
+  ...onEach('slow-disk', inject.delayDisk(SLOW_MS), 'all'),
+  ...onEach('no-connections', inject.takeConnections, 'all'),
+  {
+    name: 'expired-certificate',
+    on: 'all',
+    prepare: (operator) =>
+      operator.renew(VALID_MS[operator.system.reloadCertificate === undefined ? 'restarted' : 'reloaded']),
+    beginsAt: ({ certificateEnd }) => certificateEnd,
+    inject:
+      async (_victims, { operator }) =>
+      () =>
+        operator.renew(YEAR_MS),
+  },
+  {
+    name: 'all-restarted',
+    on: 'all',
+    inject: async (victims, scene) => {
+      await (
+        await kill(victims, scene)
+      )?.();
+      return () => undefined;
+    },
+  },
+  {
+    name: 'revoked-login',
+    on: 'none',
+    needs: 'setPassword',
+    // A monitor that can read nothing at all must page.
+    mayOnlyPage: ['ClusterUnknown'],
+    mustWarn: 'LoginRefused',
+    inject: async (_victims, { operator, watchers }) => {
+      const password = randomUUID();
+      await operator.change(async () => operator.system.setPassword?.(password, operator.members));
+      return async () => {
+        await operator.storePassword(password);
+        for (const { product } of watchers) await product.change('POST /-/reload');
       };
-      connect(options).on('error', resolve).on('close', resolve).resume();
-    });
-  const stops = Array.from({ length: MAX_CONNECTIONS + 2 }, () =>
-    repeat((signal) => holdConnection?.(member, signal) ?? holdIdle(signal)),
-  );
-  return () => Promise.all(stops.map((stop) => stop()));
-};
-
-const faultsOf = (kind: string, inject: Inject, ...places: Fault['on'][]): Fault[] =>
-  places.map((on) => ({ name: `${kind}-${on}`, on, inject }));
-
-/** Full disks come last, because a cluster may not recover from them. */
-export const GRAY_FAULTS: readonly Fault[] = [
-  ...faultsOf('stalled-disk', delayDisk(STALLED_MS), 'leader', 'follower', 'all'),
-  ...faultsOf('slow-disk', delayDisk(SLOW_MS), 'leader', 'follower', 'all'),
-  ...faultsOf('client-port', blockClients, 'leader', 'all'),
-  ...faultsOf('replication-port', blockReplication, 'all'),
-  ...faultsOf('no-connections', takeConnections, 'all'),
-  ...faultsOf('full-disk', fillDisk, 'leader', 'all'),
+    },
+  },
+  {
+    name: 'rolling-restart',
+    on: 'none',
+    mayOnlyPage: [],
+    inject: async (_victims, scene) => {
+      for (const member of (await scene.operator.leaderFirst()).toReversed())
+        await restartWhenAllowed([member], scene);
+      return () => undefined;
+    },
+  },
+  ...onEach('full-disk', inject.fillDisk, 'all').map((fault) => ({ ...fault, fillsDisk: true as const })),
+  {
+    name: 'empty-member',
+    on: 'follower',
+    inject: async (victims, { operator }) => {
+      for (const member of victims) await inject.wipe(member, operator);
+      for (const member of victims) await operator.start(member);
+      return null;
+    },
+  },
+  { name: 'own-cluster', on: 'follower', inject: foundOwnCluster },
 ];

@@ -1,6 +1,6 @@
 import type { Ms } from '#lib/model/time.ts';
 
-import { judge } from '../real/write-judge.ts';
+import { claimOf, judge } from '../real/write-judge.ts';
 import type { Verdict, Write } from '../real/write-judge.ts';
 
 /** If every write fails for this long, that is an outage, and a critical alert must have arrived. */
@@ -50,3 +50,127 @@ export const falseOutages = (verdicts: readonly Verdict[], writes: readonly Writ
       verdict.findings.some(({ effect }) => effect === 'stops-writes') &&
       judge(verdict, writes, []) === 'wrong',
   );
+
+/** What one Quorate has shown and sent. */
+export interface Watched {
+  /** Whether it has the write check. */
+  readonly name: 'with' | 'without';
+  readonly verdicts: readonly Verdict[];
+  readonly notices: () => Notice[];
+}
+
+/** A member that was stopped, and for how long writes were watched afterwards. */
+export interface Stop extends Period {
+  readonly member: string;
+  /** Those that had allowed it. */
+  readonly by: readonly Watched['name'][];
+}
+
+/** What a fault demands besides true verdicts. */
+export interface Expectations {
+  /** It is harmless, so no other critical alert may arrive. */
+  readonly mayOnlyPage?: readonly string[];
+  /** This alert must arrive. */
+  readonly mustWarn?: string;
+  /** The write check of some systems notices that later, by design. */
+  readonly fillsDisk?: true;
+}
+
+/** What happened to a cluster. */
+export interface Course {
+  /** From the injection until the suite began to stop members. */
+  readonly period: Period;
+  readonly writes: readonly Write[];
+  readonly stops: readonly Stop[];
+  /** At its end, writes through some running members failed. */
+  readonly failsInPart: boolean;
+  /** How much later than usual the alert may arrive. */
+  readonly lateMs: Ms;
+  /** How much longer than usual a failover may take. */
+  readonly failoverMs: Ms;
+}
+
+export type Mistake =
+  | 'no critical alert in time'
+  | 'called it working during the outage'
+  | 'called it healthy while a member failed its clients'
+  | 'reported an outage while writes succeeded'
+  | 'paged without need'
+  | 'no warning'
+  | 'allowed a stop that ended writes';
+
+/** How one Quorate did. */
+export interface Finding {
+  /** The first critical one, after the outage began, or else the fault. */
+  readonly alert: { readonly name: string; readonly seconds: number } | null;
+  readonly mistakes: readonly Mistake[];
+}
+
+export interface Outcome extends Readonly<Record<Watched['name'], Finding>> {
+  /** The longest time in which every write failed. */
+  readonly gapSeconds: number;
+  readonly isOutage: boolean;
+}
+
+const lengthOf = ({ from, to }: Period): Ms => to - from;
+const secondsOf = (ms: Ms): number => Math.round(ms / 1000);
+
+const gapsDuring = ({ from, to }: Period, writes: readonly Write[]): Period[] =>
+  gapsIn(writes.filter((write) => write.to >= from && write.to <= to));
+
+/** The first time during a fault in which every write failed for long. */
+export const outageIn = ({ period, writes }: Pick<Course, 'period' | 'writes'>): Period | undefined => {
+  const gap = gapsDuring(period, writes).find((each) => lengthOf(each) >= ALERT_MS);
+  return gap && { from: Math.max(gap.from, period.from), to: gap.to };
+};
+
+const findingOf = (expected: Expectations, course: Course, watched: Watched): Finding => {
+  const { period, writes, stops, lateMs, failoverMs } = course;
+  const outage = outageIn(course);
+  const { from } = outage ?? period;
+  const dueAt = from + ALERT_MS + lateMs;
+  const notices = watched.notices().filter(({ name }) => !name.startsWith('Certificate'));
+  const verdicts = watched.verdicts.filter(({ at }) => at >= period.from);
+  const alert = firstCritical(notices, { from, to: period.to });
+  const firing = notices.filter(({ isFiring }) => isFiring);
+  const { mayOnlyPage, mustWarn } = expected;
+  const mistakes: Record<Mistake, boolean> = {
+    'no critical alert in time': outage !== undefined && (alert?.at ?? Infinity) > dueAt,
+    'called it working during the outage': verdicts.some(
+      (verdict) => verdict.at > dueAt && verdict.at < (outage?.to ?? 0) && claimOf(verdict) === true,
+    ),
+    'called it healthy while a member failed its clients':
+      course.failsInPart && verdicts.findLast(({ at }) => at <= period.to)?.level === 'healthy',
+    'reported an outage while writes succeeded': falseOutages(verdicts, writes).length > 0,
+    'paged without need':
+      mayOnlyPage !== undefined &&
+      firing.some(({ name, severity }) => severity === 'critical' && !mayOnlyPage.includes(name)),
+    'no warning': mustWarn !== undefined && firing.every(({ name }) => name !== mustWarn),
+    'allowed a stop that ended writes': stops.some(
+      (stop) =>
+        stop.by.includes(watched.name) &&
+        gapsDuring(stop, writes).some((gap) => lengthOf(gap) >= ALERT_MS + failoverMs),
+    ),
+  };
+  return {
+    alert:
+      alert === undefined ? null : { name: alert.name, seconds: secondsOf(Math.max(0, alert.at - from)) },
+    mistakes: Object.entries(mistakes).flatMap(([mistake, isMade]) => (isMade ? (mistake as Mistake) : [])), // its keys
+  };
+};
+
+/** Judges what Quorate has shown and sent during a fault, by the writes of the system's own client. */
+export const outcomeOf = (expected: Expectations, course: Course, all: readonly Watched[]): Outcome => {
+  const of = (name: Watched['name']): Finding =>
+    findingOf(
+      expected,
+      course,
+      all.find((each) => each.name === name) ?? { name, verdicts: [], notices: () => [] },
+    );
+  return {
+    gapSeconds: secondsOf(Math.max(0, ...gapsDuring(course.period, course.writes).map(lengthOf))),
+    isOutage: outageIn(course) !== undefined,
+    with: of('with'),
+    without: of('without'),
+  };
+};

@@ -2,14 +2,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { Verdict, Write } from '../real/write-judge.ts';
 
-import type { Notice } from './outcome.ts';
-
-/** What one Quorate has shown and sent. */
-export interface Watcher {
-  readonly name: string;
-  readonly verdicts: readonly Verdict[];
-  readonly notices: () => Notice[];
-}
+import type { Watched } from './outcome.ts';
 
 interface Line {
   readonly at: Ms;
@@ -31,12 +24,12 @@ const writeText = ({ from, to, isAccepted, error = '' }: Write): string =>
 /** What the client, the verdicts and the receivers have seen since a fault began, with the seconds since then. */
 export const timelineOf = (
   fault: Ms,
-  repair: Ms,
+  marks: readonly Line[],
   writes: readonly Write[],
-  watchers: readonly Watcher[],
+  watchers: readonly Watched[],
 ): string =>
   [
-    [{ at: repair, text: 'REPAIRED' }],
+    marks,
     writes.map((write) => ({ at: write.from, text: writeText(write) })),
     ...watchers.flatMap(({ name, verdicts, notices }) => [
       verdicts.map((verdict) => ({ at: verdict.at, text: `${name}: ${verdictText(verdict)}` })),

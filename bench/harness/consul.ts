@@ -4,7 +4,7 @@ import type { Member } from '../real/system.ts';
 
 export const CONSUL = process.env.CONSUL ?? '/usr/bin/consul';
 
-/** Writes the configuration of a server in a cluster that begins with three. @returns its command */
+/** Writes the configuration of a server in a cluster that begins with three at most. @returns its command */
 export const consulCommand = (member: Member, all: readonly Member[], settings: object = {}): string[] => {
   const file = `${member.folder}/consul.json`;
   const config = {
@@ -13,7 +13,7 @@ export const consulCommand = (member: Member, all: readonly Member[], settings: 
     bind_addr: member.address,
     client_addr: member.address,
     data_dir: `${member.folder}/data`,
-    bootstrap_expect: 3,
+    bootstrap_expect: Math.min(3, all.length),
     retry_join: all.map(({ address }) => address),
     retry_interval: '1s',
     disable_update_check: true,

@@ -23,7 +23,7 @@ export class Monitor {
   }
 
   /** Starts Quorate, or restarts it with the same data. @param config the content of `quorate.yml` */
-  async start(config: object): Promise<void> {
+  async start(config: object): Promise<Product> {
     await this.stop();
     this.product = await startProduct({
       dataDir: this.#dataDir,
@@ -32,6 +32,7 @@ export class Monitor {
       ...(this.#isBuilt ? {} : { command: FROM_SOURCE }),
     });
     void this.#keepLooking(this.product);
+    return this.product;
   }
 
   async #keepLooking(product: Product): Promise<void> {

@@ -1,8 +1,6 @@
-import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { YEAR_MS } from './operator.ts';
 import type { Operator } from './operator.ts';
 import type { SecuredSystem } from './secured-system.ts';
 import type { Member } from './system.ts';
@@ -12,11 +10,8 @@ export interface Operation {
   readonly name: string;
   /** It is left out for systems without this. */
   readonly needs?: keyof SecuredSystem;
-  /** @throws Error if Quorate has promised too much */
   readonly run: (operator: Operator) => Promise<void>;
 }
-
-const EXPIRES_MS = 30_000;
 
 const interrupt = async (operator: Operator): Promise<void> => {
   await operator.settle();
@@ -43,64 +38,10 @@ const remove = async (operator: Operator, member: Member): Promise<void> => {
 const restartAll = async (operator: Operator, between: () => Promise<unknown>): Promise<void> => {
   for (const member of operator.members) await operator.kill(member);
   await between();
-  for (const member of operator.members) await operator.start(member);
-};
-
-const renew = async (operator: Operator, validMs: number): Promise<void> => {
-  const { reloadCertificate } = operator.system;
-  if (reloadCertificate === undefined) return restartAll(operator, async () => operator.issue(validMs));
-  operator.issue(validMs);
-  return operator.change(() => Promise.all(operator.members.map(reloadCertificate)));
-};
-
-const stopOneByOne = async (operator: Operator): Promise<void> => {
-  const stopped: Member[] = [];
-  let promised = 0;
-  for (const member of operator.members) {
-    promised = Math.max(promised, stopped.length + (operator.verdicts.at(-1)?.margin ?? 0));
-    await operator.kill(member);
-    stopped.push(member);
-    await pause(operator.system.failoverMs ?? 0);
-    if (!(await operator.settle())) break;
-  }
-  await interrupt(operator);
-  for (const member of stopped) await operator.start(member);
-  if (stopped.length <= promised)
-    throw new Error(`it promised to tolerate ${promised} failures, but ${stopped.length} stopped the writes`);
+  await operator.restart(operator.members);
 };
 
 export const OPERATIONS: readonly Operation[] = [
-  { name: 'stop one by one', run: stopOneByOne },
-  {
-    name: 'rolling restart',
-    run: async (operator) => {
-      for (const [i, member] of operator.members.entries()) {
-        await operator.kill(member);
-        if (i === 1) await interrupt(operator);
-        await operator.start(member);
-        await operator.awaitHealthy();
-      }
-    },
-  },
-  {
-    name: 'rotate the password',
-    needs: 'setPassword',
-    run: async (operator) => {
-      const password = randomUUID();
-      await operator.change(async () => operator.system.setPassword?.(password, operator.members));
-      await interrupt(operator);
-      await operator.storePassword(password);
-    },
-  },
-  {
-    name: 'expire the certificate',
-    run: async (operator) => {
-      await renew(operator, EXPIRES_MS);
-      await pause(EXPIRES_MS + 1000);
-      await interrupt(operator);
-      await renew(operator, YEAR_MS);
-    },
-  },
   {
     name: 'replace the seed',
     needs: 'membership',

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
@@ -17,28 +17,31 @@ import { GRACE_MS } from './write-judge.ts';
 import type { Verdict, Write } from './write-judge.ts';
 
 const WRITE_AGAIN_MS = 1000;
+const SHUTDOWN_MS = 20_000;
 const JUDGED_MS = 5000;
 export const YEAR_MS = 365 * 86_400_000;
 
 /** Runs a secured cluster and its Quorate, and records what a client and Quorate see meanwhile. */
 export class Operator {
   readonly system: SecuredSystem;
+  readonly secrets: Secrets;
   readonly writes: Write[] = [];
   readonly changes: Ms[] = [];
   /** One for each host; the last is a spare. */
   readonly all: readonly Member[];
   /** Those that belong to the cluster now. */
   members: readonly Member[];
+  /** When the members' certificate expires. */
+  certificateEnd: Ms = 0;
   readonly #running = new Set<Member>();
   readonly #hosts: Hosts;
-  readonly #secrets: Secrets;
   readonly #monitor: Monitor;
   #isOver = false;
 
   constructor(system: SecuredSystem, hosts: Hosts, secrets: Secrets, isBuilt: boolean) {
     this.system = system;
     this.#hosts = hosts;
-    this.#secrets = secrets;
+    this.secrets = secrets;
     this.#monitor = new Monitor(path.join(secrets.folder, 'quorate'), isBuilt);
     this.all = hosts.all.map(({ address }, i) => ({
       name: `m${i + 1}`,
@@ -79,6 +82,10 @@ export class Operator {
       }
       await pause(WRITE_AGAIN_MS);
     }
+  }
+
+  running(): readonly Member[] {
+    return [...this.#running];
   }
 
   get verdicts(): readonly Verdict[] {
@@ -122,8 +129,48 @@ export class Operator {
     await this.hostOf(member).signal('SIGKILL');
   }
 
+  /** Stops a member as a service manager does: it gets some time to hand over. */
+  async shutDown(member: Member): Promise<void> {
+    this.#running.delete(member);
+    const stopped = this.hostOf(member).signal('SIGTERM');
+    await Promise.race([stopped, pause(SHUTDOWN_MS, null, { ref: false })]);
+    await this.kill(member);
+  }
+
+  /** Starts members that were stopped. */
+  async restart(members: readonly Member[]): Promise<void> {
+    await this.system.beforeRestart?.(members, this.members);
+    for (const member of members) await this.start(member);
+  }
+
+  /** The members, with the leader first if there is one. */
+  leaderFirst(): Promise<readonly Member[]> {
+    const { members, system } = this;
+    return eventually('a leader', async () => {
+      const leads = await Promise.all(members.map(async (member) => system.leads?.(member) ?? true));
+      const leader = members[leads.indexOf(true)];
+      return leader && [leader, ...members.filter((member) => member !== leader)];
+    });
+  }
+
+  /** Makes all members use a new certificate. */
+  async renew(validMs: Ms): Promise<void> {
+    const { reloadCertificate } = this.system;
+    this.issue(validMs);
+    if (reloadCertificate !== undefined)
+      return this.change(() => Promise.all(this.members.map(reloadCertificate)));
+    for (const member of this.members) await this.kill(member);
+    return this.restart(this.members);
+  }
+
+  /** That of Quorate's user. */
+  password(): string {
+    return readFileSync(this.secrets.passwordFile, 'utf8');
+  }
+
   issue(validMs: Ms): void {
-    this.#secrets.issue(
+    this.certificateEnd = Date.now() + validMs;
+    this.secrets.issue(
       this.all.map(({ address }) => address),
       validMs,
     );
@@ -131,7 +178,7 @@ export class Operator {
 
   /** Puts the password where Quorate reads it. */
   async storePassword(password: string): Promise<void> {
-    writeFileSync(this.#secrets.passwordFile, password);
+    writeFileSync(this.secrets.passwordFile, password);
     await this.#monitor.product?.change('POST /-/reload');
   }
 
@@ -153,13 +200,19 @@ export class Operator {
     return this.writes.at(-1)?.isAccepted === true;
   }
 
-  /** Waits until writes succeed and Quorate says that all is well. @throws Error with what it says instead */
-  async awaitHealthy(): Promise<void> {
+  /** Waits until all members have started, and a write succeeds. */
+  async awaitWrites(): Promise<void> {
     await this.system.awaitStarted?.([...this.#running]);
     const from = Date.now();
     await eventually('writes succeed', () =>
       this.writes.some((write) => write.isAccepted && write.from > from),
     );
+  }
+
+  /** Waits until writes succeed and Quorate says that all is well. @throws Error with what it says instead */
+  async awaitHealthy(): Promise<void> {
+    await this.awaitWrites();
+    const from = Date.now();
     const isHealthy = (): boolean =>
       this.verdicts.some(({ at, level }) => at > from + JUDGED_MS && level === 'healthy');
     await eventually('it is shown as healthy', isHealthy, 90_000).catch(() => {
@@ -177,6 +230,6 @@ export class Operator {
   async end(): Promise<void> {
     this.#isOver = true;
     await Promise.all([this.#monitor.stop(), this.#hosts.stop()]);
-    rmSync(this.#secrets.folder, { recursive: true, force: true, maxRetries: 5 });
+    rmSync(this.secrets.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }

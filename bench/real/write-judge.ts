@@ -24,7 +24,7 @@ export interface Verdict {
 }
 
 /** Whether a verdict says that writes are accepted; null: it leaves that open. */
-const claimOf = ({ level, sentence, findings }: Verdict): boolean | null => {
+export const claimOf = ({ level, sentence, findings }: Verdict): boolean | null => {
   if (findings.some(({ effect }) => effect === 'stops-writes')) return false;
   if (/can’t accept writes|refuses writes/.test(sentence)) return false;
   return level === 'healthy' ||

@@ -5,10 +5,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
-import { mountDisk } from '../conformance/faults.ts';
+import { mountDisk } from '../conformance/injections.ts';
 import { noticesOf, notifyAtOnce } from '../conformance/notices.ts';
 import { timelineOf } from '../conformance/timeline.ts';
-import type { Watcher } from '../conformance/timeline.ts';
+import type { Watched } from '../conformance/outcome.ts';
 import { createHosts, NFT } from '../harness/hosts.ts';
 import { isInNamespace } from '../harness/namespace.ts';
 import { startReceiver } from '../harness/receiver.ts';
@@ -52,7 +52,7 @@ const isLeaderWrong = async (
 };
 
 /** Watches a fault that has just begun. @returns Quorate's mistakes @throws Error if the client sees something else */
-const observe = async (fault: Case, scene: Scene, monitor: Monitor, watcher: Watcher): Promise<string[]> => {
+const observe = async (fault: Case, scene: Scene, monitor: Monitor, watcher: Watched): Promise<string[]> => {
   const { writes } = scene.operator;
   const from = Date.now();
   const isRecent = (at: number): boolean => at > Date.now() - RIGHT_MS;
@@ -67,7 +67,7 @@ const observe = async (fault: Case, scene: Scene, monitor: Monitor, watcher: Wat
       .flatMap((verdict) => mistakesIn(verdict, watcher.notices(), fault, scene));
   await pause(FAULT_MS.least);
   while (Date.now() - from < FAULT_MS.most && !(isAsExpected() && mistakes().length === 0)) await pause(500);
-  console.error(timelineOf(from, 0, writes, [watcher]));
+  console.error(timelineOf(from, [], writes, [watcher]));
   if (!isAsExpected()) throw new Error(`writes don’t ${fault.writes}`);
   const found = new Set(mistakes());
   if (fault.needed !== undefined && (await mayStop(monitor, scene[fault.needed].address)))
@@ -122,7 +122,7 @@ export const proveReported = async (
     );
     console.error(`leader ${scene.leader.name}, follower ${scene.follower.name}`);
     cleanUps.unshift(await fault.inject(scene));
-    const watcher = { name: 'Quorate', verdicts, notices: () => noticesOf(receiver.received) };
+    const watcher: Watched = { name: 'with', verdicts, notices: () => noticesOf(receiver.received) };
     const mistakes = await observe(fault, scene, monitor, watcher);
     const isRight = mistakes.length === 0;
     return { cells: [...cells, isRight ? 'right' : `WRONG: ${mistakes.join(', ')}`], isRight };

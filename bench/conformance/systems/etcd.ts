@@ -59,7 +59,8 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
       tls_config: { ca_file: ca },
       basic_auth: { username: 'quorate', password_file: passwordFile },
     }),
-    write: (running) => etcdctl(running, `put now ${VALUE}`, WRITE_MS),
+    // Given several endpoints, it would send the login and the put to any of them.
+    write: (running) => etcdctl(running.slice(0, 1), `put now ${VALUE}`, WRITE_MS),
     setPassword: async (password, all) => {
       await etcdctl(all, 'user delete quorate');
       await etcdctl(all, `user add quorate:${password}`);

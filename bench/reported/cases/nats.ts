@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from '@nats-io/transport-node';
 import type { NatsConnection } from '@nats-io/transport-node';
 
-import { fillDisk } from '../../conformance/faults.ts';
+import { fillDisk } from '../../conformance/injections.ts';
 import type { Member } from '../../real/system.ts';
 import type { Case, Scene } from '../case.ts';
 

@@ -1,0 +1,117 @@
+import { readdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { parseArgs } from 'node:util';
+
+import { messageOf } from '#lib/model/message-of.ts';
+import { systemOf } from '#lib/systems/registry.ts';
+
+import { FAULTS } from './conformance/faults.ts';
+import type { Fault } from './conformance/faults.ts';
+import type { Finding, Outcome } from './conformance/outcome.ts';
+import { readRecordings, writeRecordings } from './conformance/recording.ts';
+import type { Recording } from './conformance/recording.ts';
+import { readResults, writeResults } from './conformance/results.ts';
+import { say, startCluster } from './conformance/scene.ts';
+import type { Cluster } from './conformance/scene.ts';
+import { runTrial } from './conformance/trial.ts';
+import { NFT } from './harness/hosts.ts';
+import { enterNamespace, isInNamespace } from './harness/namespace.ts';
+import { STRACE } from './harness/slow-disk.ts';
+import { missingFor, versionOf } from './real/cluster.ts';
+import { createSecrets } from './real/secrets.ts';
+import type { Secured } from './real/secured-system.ts';
+
+/**
+ * Gives real systems the same faults, and judges Quorate by the writes of each system's own client. It prints a table, and
+ * to standard error what the client and Quorate saw.
+ *
+ * `node bench/conformance.ts etcd --fault stalled-disk` runs the faults whose names begin so on one system, with Quorate from
+ * source. `--built` uses the build. `--save` also stores the results for the manual, and the responses for `replay.test.ts`.
+ */
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    fault: { type: 'string', multiple: true },
+    built: { type: 'boolean', default: false },
+    save: { type: 'boolean', default: false },
+  },
+});
+
+const FOLDER = path.join(import.meta.dirname, 'conformance/systems');
+const SYSTEMS = readdirSync(FOLDER).map((file) => path.basename(file, '.ts'));
+const HEAD = ['system', 'fault', 'longest gap in writes', 'with the write check', 'without'];
+
+const refuse = (problem: string): never => {
+  console.error(problem);
+  process.exit(2);
+};
+const starts = values.fault ?? [''];
+if (positionals.some((name) => !SYSTEMS.includes(name))) refuse(`The systems are ${SYSTEMS.join(', ')}.`);
+if (starts.some((start) => FAULTS.every(({ name }) => !name.startsWith(start))))
+  refuse(`--fault takes ${FAULTS.map(({ name }) => name).join(', ')}.`);
+if (values.save && !values.built) refuse('--save needs --built.');
+enterNamespace(true);
+if (!isInNamespace()) refuse('The suite creates network namespaces. Run it as root.');
+
+const print = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
+const cellOf = ({ alert, mistakes }: Finding): string =>
+  [
+    alert === null ? 'no critical alert' : `${alert.name} after ${alert.seconds} s`,
+    ...mistakes.map((mistake) => `WRONG: ${mistake}`),
+  ].join('; ');
+
+/** Adds to what is stored for the same version, so that single faults can be run again. */
+const save = (id: string, tried: string, fault: Fault, outcome: Outcome, recording: Recording): void => {
+  const stored = readResults().get(id);
+  const isSame = stored?.tried === tried;
+  writeRecordings(id, { ...(isSame && readRecordings(id)), [fault.name]: recording });
+  writeResults(id, { tried, outcomes: { ...(isSame && stored.outcomes), [fault.name]: outcome } });
+};
+
+/** @returns whether all faults were staged, and Quorate was right with the write check */
+const runSystem = async (secured: Secured): Promise<boolean> => {
+  const secrets = createSecrets();
+  const system = secured(secrets);
+  rmSync(secrets.folder, { recursive: true });
+  const missing = missingFor({ needs: { ...system.needs, [STRACE]: 'strace', [NFT]: 'nftables' } });
+  if (missing.length > 0) {
+    print([system.id, `skipped: needs ${missing.join(', ')}`]);
+    return positionals.length === 0;
+  }
+  const tried = `${system.program ?? systemOf(system.id)?.name} ${versionOf(system)}`;
+  let isRight = true;
+  let cluster: Cluster | null = null;
+  for (const fault of FAULTS) {
+    const { name, needs } = fault;
+    if (!starts.some((start) => name.startsWith(start))) continue;
+    if (needs !== undefined && system[needs] === undefined) continue;
+    try {
+      cluster ??= await startCluster(secured);
+      const options = { isBuilt: values.built, isRecorded: values.save };
+      const { outcome, recording, isHealthy } = await runTrial(fault, cluster, options);
+      const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
+      print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);
+      if (recording !== null) save(system.id, tried, fault, outcome, recording);
+      isRight &&= outcome.with.mistakes.length === 0;
+      if (isHealthy) continue;
+    } catch (cause) {
+      console.error(cause);
+      print([tried, name, `NOT STAGED: ${messageOf(cause).split('\n')[0]}`]);
+      isRight = false;
+    }
+    say('the cluster is replaced');
+    await cluster?.stop();
+    cluster = null;
+  }
+  await cluster?.stop();
+  return isRight;
+};
+
+print(HEAD);
+print(HEAD.map(() => '---'));
+let areRight = true;
+for (const name of positionals.length > 0 ? positionals : SYSTEMS) {
+  const { secured } = (await import(`${FOLDER}/${name}.ts`)) as { secured: Secured }; // each file exports one
+  areRight = (await runSystem(secured)) && areRight;
+}
+process.exit(areRight ? 0 : 1);

@@ -1,0 +1,48 @@
+import { Worker } from 'node:worker_threads';
+
+import type { Write } from '../real/write-judge.ts';
+
+import type { Period } from './outcome.ts';
+import type { Recording, Reset, Response } from './recording.ts';
+
+/** The same keys without the files, which a replay doesn't have. */
+const withoutFiles = (keys: object): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(keys).flatMap(([key, value]: [string, unknown]) => {
+      if (key === 'tls_config') return [];
+      if (key.endsWith('_file')) return [[key.replace(/_file$/, ''), 'secret']];
+      const isBlock = typeof value === 'object' && value !== null && !Array.isArray(value);
+      return [[key, isBlock ? withoutFiles(value) : value]];
+    }),
+  );
+
+/** Begins to record what a cluster responds to Quorate's requests. @param keys the cluster in `quorate.yml` */
+export const startRecorder = (keys: object) => {
+  const began = Date.now();
+  const responses: Response[] = [];
+  const resets: Reset[] = [];
+  const worker = new Worker(new URL('recorder-thread.ts', import.meta.url), {
+    workerData: keys,
+    env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off' },
+  });
+  worker.on('message', (message: Response | Reset) =>
+    'request' in message ? responses.push(message) : resets.push(message),
+  );
+  return {
+    stop: (): Promise<unknown> => worker.terminate(),
+    /** @param fault from its beginning until now */
+    finish: async (fault: Period, writes: readonly Write[]): Promise<Recording> => {
+      await worker.terminate();
+      const zero = fault.from;
+      return {
+        keys: withoutFiles(keys),
+        endMs: fault.to - zero,
+        responses: responses.map((each) => ({ ...each, sentAt: each.sentAt - zero })),
+        resets: resets.map(({ host, at }) => ({ host, at: at - zero })),
+        writes: writes
+          .filter(({ from }) => from >= began)
+          .map(({ from, to, isAccepted }) => ({ from: from - zero, to: to - zero, isAccepted })),
+      };
+    },
+  };
+};

@@ -1,0 +1,103 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
+import type { MaintenanceDto, StopAnswerDto } from '#lib/maintenance/api/schema.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { eventually } from '../harness/wait.ts';
+import type { Member } from '../real/system.ts';
+
+import { ALERT_MS, gapsIn } from './outcome.ts';
+import type { Stop } from './outcome.ts';
+import type { Scene, Watcher } from './scene.ts';
+
+const RECOVERY_MS: Ms = 90_000;
+/** A margin must have stood for this long. */
+const STEADY_MS: Ms = 5000;
+const WRITES_IN_A_ROW = 4;
+
+/** The watchers whose ok-to-stop says yes to the host of a member. */
+const allowing = async ({ address }: Member, { watchers }: Scene): Promise<Watcher[]> => {
+  const answers = await Promise.all(
+    watchers.map(({ product }) => product.get<StopAnswerDto>(`/api/ok-to-stop?host=${address}`)),
+  );
+  return watchers.filter((_, i) => answers[i]?.answer === 'yes');
+};
+
+const hasMargin = ({ verdicts }: Watcher): boolean =>
+  verdicts.filter(({ at }) => at > Date.now() - STEADY_MS).every(({ margin }) => (margin ?? 0) > 0);
+
+/** Waits until writes go on after a stop, or have failed for longer than a failover takes. */
+const watchWrites = async (stop: Omit<Stop, 'to'>, { operator, stops }: Scene): Promise<void> => {
+  const patienceMs = ALERT_MS + (operator.system.failoverMs ?? 0);
+  const stoppedAt = Date.now();
+  await eventually('writes go on or fail', () => {
+    const writes = operator.writes.filter(({ from }) => from > stoppedAt);
+    const last = writes.slice(-WRITES_IN_A_ROW);
+    return (
+      (last.length === WRITES_IN_A_ROW && last.every(({ isAccepted }) => isAccepted)) ||
+      gapsIn(writes).some(({ from, to }) => to - from >= patienceMs) ||
+      Date.now() - stoppedAt > 2 * patienceMs
+    );
+  });
+  stops.push({ ...stop, to: Date.now() });
+};
+
+/**
+ * Takes Quorate at its word during a fault: kills the first member that ok-to-stop allows, or else the first one if there is a margin.
+ * @returns the member that is down now
+ */
+export const killIfPromised = async (members: readonly Member[], scene: Scene): Promise<Member | null> => {
+  const { operator, watchers } = scene;
+  if (operator.writes.at(-1)?.isAccepted !== true) return null;
+  const withMargin = watchers.filter(hasMargin);
+  const allowed = await Promise.all(members.map((member) => allowing(member, scene)));
+  const index = Math.max(
+    0,
+    allowed.findIndex(({ length }) => length > 0),
+  );
+  const member = members[index];
+  const by = [...new Set([...(allowed[index] ?? []), ...withMargin])].map(({ name }) => name);
+  if (member === undefined || by.length === 0) return null;
+  const from = Date.now();
+  await (withMargin.length > 0 ? operator.kill(member) : operator.shutDown(member));
+  await watchWrites({ member: member.name, by, from }, scene);
+  return member;
+};
+
+/**
+ * Restarts the first of some members that gets a yes, as soon as it does, in a maintenance.
+ * @throws Error if none gets one, or it doesn't catch up
+ */
+export const restartWhenAllowed = async (members: readonly Member[], scene: Scene): Promise<void> => {
+  const { operator, watchers } = scene;
+  const findAllowed = async () => {
+    for (const member of members) {
+      const by = await allowing(member, scene);
+      if (by.length > 0) return { member, by: by.map(({ name }) => name) };
+    }
+    return null;
+  };
+  const names = members.map(({ name }) => name).join(' or ');
+  const { member, by } = await eventually(`a yes for ${names}`, findAllowed, RECOVERY_MS, 500);
+  const maintenances = await Promise.all(
+    watchers.map(async ({ product }) => {
+      const body = { host: [member.address], force: true };
+      const { id } = await product.change<MaintenanceDto>('POST /api/maintenance', body);
+      return { product, path: `/api/maintenance/${id}` };
+    }),
+  );
+  const from = Date.now();
+  await operator.shutDown(member);
+  await watchWrites({ member: member.name, by, from }, scene);
+  await operator.restart([member]);
+  await pause(1000);
+  for (const { product, path } of maintenances) {
+    let waiting: readonly unknown[] = [];
+    const isBack = async (): Promise<boolean> => {
+      ({ waiting } = await product.get<{ waiting: unknown[] }>(`${path}/progress`));
+      return waiting.length === 0;
+    };
+    await eventually(() => `the return of ${JSON.stringify(waiting)}`, isBack, RECOVERY_MS, 500);
+    await product.change(`DELETE ${path}`);
+  }
+};

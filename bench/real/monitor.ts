@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import type { ClustersDto } from '#lib/status/schema.ts';
@@ -9,6 +10,8 @@ import { FROM_SOURCE } from './quorate.ts';
 import type { Verdict } from './write-judge.ts';
 
 const SAMPLE_MS = 500;
+/** Each thread would otherwise strip the types of all sources, at every start. */
+const COMPILE_CACHE = path.join(import.meta.dirname, '../../node_modules/.cache/sources');
 
 /** A Quorate that monitors one cluster, and the verdicts that it has shown. */
 export class Monitor {
@@ -29,7 +32,7 @@ export class Monitor {
       dataDir: this.#dataDir,
       isConfigApart: true,
       config: JSON.stringify(config),
-      ...(this.#isBuilt ? {} : { command: FROM_SOURCE }),
+      ...(this.#isBuilt ? {} : { command: FROM_SOURCE, env: { NODE_COMPILE_CACHE: COMPILE_CACHE } }),
     });
     void this.#keepLooking(this.product);
     return this.product;

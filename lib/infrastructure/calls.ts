@@ -86,6 +86,15 @@ const add = (sum: Sum, what: keyof Counts, { increase, recent }: Growth): void =
   sum.recent[what] += recent;
 };
 
+const addRequests = (sum: Sum, growth: Growth): void => {
+  add(sum, 'requests', growth);
+  sum.isOfSample =
+    (sum.spanMs === 0 || sum.isOfSample) && growth.labels.service_namespace === SAMPLE_NAMESPACE;
+  sum.spanMs = Math.max(sum.spanMs, growth.spanMs);
+  sum.firstAt = Math.min(sum.firstAt, growth.lastAt - growth.spanMs);
+  sum.lastAt = Math.max(sum.lastAt, growth.lastAt);
+};
+
 const shareOf = ({ responses, failures }: Counts): number | null =>
   responses === 0 ? null : Math.min(1, failures / responses);
 
@@ -203,7 +212,7 @@ function* graphOf(
   pods: ReadonlyMap<string, Pod>,
   windowMs: Ms,
 ): Task<CallGraph> {
-  const { metrics, isOwn, isFailure } = mesh;
+  const { metrics, isOwn, isFailure, otherFailures } = mesh;
   const { sums, learn, sumOf } = createSums(mesh, pods);
   // Until a working proxy reports the same call.
   if (failed !== null)
@@ -225,12 +234,7 @@ function* graphOf(
   for (const growth of requests) {
     const sum = sumOf(growth.labels);
     if (sum === null) continue;
-    add(sum, 'requests', growth);
-    sum.isOfSample =
-      (sum.spanMs === 0 || sum.isOfSample) && growth.labels.service_namespace === SAMPLE_NAMESPACE;
-    sum.spanMs = Math.max(sum.spanMs, growth.spanMs);
-    sum.firstAt = Math.min(sum.firstAt, growth.lastAt - growth.spanMs);
-    sum.lastAt = Math.max(sum.lastAt, growth.lastAt);
+    addRequests(sum, growth);
     if (metrics.responses === null) addResponses(growth);
   }
   if (metrics.failures !== undefined && requests.length > 0)
@@ -238,6 +242,16 @@ function* graphOf(
       const sum = sumOf(growth.labels);
       if (sum !== null) add(sum, 'failures', growth);
     });
+  if (otherFailures !== undefined)
+    for (const name of otherFailures.metrics)
+      yield* each(current.growth(name, otherFailures.isFailure, windowMs), (growth) => {
+        const sum = sumOf(growth.labels);
+        if (sum === null) return;
+        add(sum, 'failures', growth);
+        if (otherFailures.areCounted) return;
+        addRequests(sum, growth);
+        add(sum, 'responses', growth);
+      });
   if (metrics.responses !== null && requests.length > 0)
     yield* each(current.growth(metrics.responses, isOwn, windowMs), addResponses);
   if (metrics.bytes !== undefined && requests.length > 0)

@@ -159,6 +159,27 @@ test('Linkerd: requests without any response are failing, not free of errors', (
   assert.equal(counts.failing, 1);
 });
 
+test('Linkerd: requests for which the proxy has no endpoint fail at the service that was called', () => {
+  const route = (error: string, count: number): string =>
+    `outbound_http_route_request_statuses_total{parent_kind="Service",parent_namespace="shop",parent_name="cart",error="${error}"} ${count}\n`;
+  const { calls } = known({
+    'linkerd-proxy/web': [(s) => linkerd(7, 7, 0) + route('', 7) + route('FAIL_FAST', 4 * s), MESHED],
+  });
+  assert.deepEqual(calls.map(textOf), ['shop/web → shop/cart 4 1 ? ?']);
+});
+
+test('Istio: ztunnel’s connections fail when they close, and those of a sidecar only once', () => {
+  const errorsOf = (opened: string, closed: string) => {
+    const ends = 'reporter="source",source_workload="web",destination_workload="db"';
+    const text = (s: number): string => `istio_tcp_connections_opened_total{${ends},response_flags="-"} ${s}
+istio_tcp_connections_opened_total{${ends},source_version="2",response_flags="${opened}"} ${s}
+istio_tcp_connections_closed_total{${ends},source_version="2",response_flags="${closed}"} ${s}
+`;
+    return known({ 'istio/web': text }).calls.map(({ errorShare }) => errorShare);
+  };
+  assert.deepEqual([errorsOf('-', 'CONNECT'), errorsOf('UF', 'UF'), errorsOf('-', '-')], [[0.5], [0.5], [0]]);
+});
+
 /** The metrics of kube-state-metrics for one Deployment. */
 const kubernetes = (ready: number, pods: readonly string[] = [], prefix = ''): string =>
   [

@@ -38,6 +38,15 @@ export interface Mesh {
   readonly reporterOf: (labels: Labels) => number;
   /** Null: the proxy doesn't count failures. */
   readonly isFailure: ((labels: Labels) => boolean) | null;
+  /** Failures that only other counters show. */
+  readonly otherFailures?:
+    | {
+        readonly metrics: readonly string[];
+        readonly isFailure: (labels: Labels) => boolean;
+        /** Whether `metrics.requests` has counted them as requests. */
+        readonly areCounted: boolean;
+      }
+    | undefined;
 }
 
 const named = (cluster: string, namespace: string, name: string): WorkloadName | null =>
@@ -112,11 +121,22 @@ const linkerd: Mesh = {
       pod: null,
       from: named(cluster, label('namespace'), ownerOf('')),
       to: named(cluster, label('dst_namespace'), ownerOf('dst_')),
-      service: named(cluster, label('dst_namespace') || namespace, label('dst_service') || service),
+      service:
+        label('parent_kind') === 'Service'
+          ? named(cluster, label('parent_namespace'), label('parent_name'))
+          : named(cluster, label('dst_namespace') || namespace, label('dst_service') || service),
     };
   },
   reporterOf: () => 0,
   isFailure: (labels) => labelOf(labels, 'classification') !== 'success',
+  // The counters above are kept for each endpoint, so they miss the requests that the proxy found no endpoint for.
+  otherFailures: {
+    metrics: ['outbound_http_route_request_statuses_total', 'outbound_grpc_route_request_statuses_total'],
+    isFailure: (labels) =>
+      labelOf(labels, 'parent_kind') === 'Service' &&
+      ['FAIL_FAST', 'LOAD_SHED'].includes(labelOf(labels, 'error')),
+    areCounted: false,
+  },
 };
 
 /** Envoy documentation, "Cluster statistics". Envoys of Istio name this label differently, so nothing counts twice. */
@@ -172,6 +192,10 @@ const traces: Mesh = {
 /** Envoy's response flags for a connection that reached no server (Envoy documentation, "Access logging"). */
 const UNCONNECTED = /\b(UH|UF|UO|NR|URX)\b/;
 
+/** Those of ztunnel, the proxy of ambient mode (`src/proxy/metrics.rs`). */
+const ZTUNNEL_FAILURE =
+  /^(CONNECT|DENY|TLS_FAILURE|H2_HANDSHAKE_FAILURE|NETWORK_POLICY|IDENTITY_ERROR|CERT_REVOKED)$/;
+
 const istioTcp: Mesh = {
   ...istio,
   metrics: {
@@ -182,6 +206,12 @@ const istioTcp: Mesh = {
     unitMs: 1,
   },
   isFailure: (labels) => UNCONNECTED.test(labelOf(labels, 'response_flags')),
+  // ztunnel counts a connection as opened before it knows the result.
+  otherFailures: {
+    metrics: ['istio_tcp_connections_closed_total'],
+    isFailure: (labels) => ZTUNNEL_FAILURE.test(labelOf(labels, 'response_flags')),
+    areCounted: true,
+  },
 };
 
 /** Linkerd counts both sides of its proxy, and only connections that were established. */
@@ -197,6 +227,7 @@ const linkerdTcp: Mesh = {
   isOwn: (labels) =>
     linkerd.isOwn(labels) && labelOf(labels, 'peer') === 'dst' && labelOf(labels, 'dst_namespace') !== '',
   isFailure: null,
+  otherFailures: undefined,
 };
 
 /** What proxies report comes first: they also count requests of programs that send no spans. */

@@ -1,3 +1,4 @@
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { calmIntervalOf } from '#lib/consensus/readings/endpoints.ts';
 import type { ClusterPlan } from '#lib/consensus/view/cluster-plan.ts';
@@ -10,7 +11,6 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { MemberConfig, TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import type { ClusterConfig, MonitorConfig, Sensitivity } from './monitor-config.ts';
@@ -87,8 +87,8 @@ export interface Circumstances {
   /** Result of contacting the seeds of a cluster; null: none yet. */
   readonly found: (cluster: string) => Found | null;
   readonly leader: (cluster: string) => NodeId | null;
-  /** Whether an etcd cluster is read by its metrics. Absent: none is. */
-  readonly isByMetrics?: (cluster: string) => boolean;
+  /** How an etcd cluster is read by its metrics; null or absent: it isn't. */
+  readonly fallbackOf?: (cluster: string) => Adapter | null;
   /** Members that left their cluster. Absent: none. */
   readonly departed?: (cluster: string) => ReadonlySet<NodeId>;
   /** The job or cluster whose history is stored under a node id. Absent: none has any. */
@@ -176,10 +176,7 @@ const planCluster = (
 ): { plan: ClusterPlan; nodes: NodePlan[]; probes: ProbeSpec[] } => {
   const found = circumstances.found(cluster.name);
   const system = cluster.system === 'auto' ? (found?.system ?? 'auto') : cluster.system;
-  const adapter =
-    system === 'etcd' && circumstances.isByMetrics?.(cluster.name) === true
-      ? etcdByMetrics
-      : systemOf(system);
+  const adapter = (system === 'etcd' ? circumstances.fallbackOf?.(cluster.name) : null) ?? systemOf(system);
   const nodes: NodePlan[] = [];
   const probes: ProbeSpec[] = [];
   const probed: ProbedMember[] = [];

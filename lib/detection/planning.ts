@@ -55,7 +55,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
         for (const each of without) if (each.startsWith(`${job}/`)) without.delete(each);
         isStale = true;
       }
-      if (outcome === 'ok' && fallbacks.isByMetrics(job)) return;
+      if (outcome === 'ok' && fallbacks.of(job) !== null) return;
       if (outcome === 'ok' && without.size > 0 && without.delete(key)) isStale = true;
       if (endpoint === 'liveness' || status === null || !ABSENT.includes(status) || without.has(key)) return;
       without.add(key);
@@ -87,7 +87,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
         without,
         counted,
         ownerOf,
-        isByMetrics: fallbacks.isByMetrics,
+        fallbackOf: fallbacks.of,
         found: (cluster) => found.get(cluster) ?? null,
         leader: (cluster) => groups.get(cluster)?.status()?.leader?.node ?? null,
         departed: (cluster) => groups.get(cluster)?.memory.departures.departed() ?? new Set(),

@@ -4,7 +4,7 @@ import type { Access } from '#lib/model/targets/access.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { isAsked, unasked } from '#lib/model/targets/withheld-credentials.ts';
 
-import { credentialWanted } from './etcd-auth.ts';
+import { credentialWanted } from './etcd/auth.ts';
 import { following } from './probe-result.ts';
 import type { Prober } from './probe-result.ts';
 

@@ -70,15 +70,15 @@ export const failureOf = (
 
 const KEEP_ALIVE_MS: Ms = 1000;
 
-/** Opens a new connection, which closes with the attempt. */
-export const connect = async ({
-  target: { host, port, isTls, access },
-  connector,
-  signal,
-  keepOpen,
-}: Attempt): Promise<Socket> => {
+/** Opens a new connection, which closes with the attempt. @param protocols those to offer by ALPN */
+export const connect = async (
+  { target: { host, port, isTls, access }, connector, signal, keepOpen }: Attempt,
+  protocols?: string[],
+): Promise<Socket> => {
   signal.throwIfAborted();
-  const socket = connector.tcp(host, port, isTls ? access : undefined).on('error', () => undefined);
+  const socket = connector
+    .tcp(host, port, isTls ? access : undefined, undefined, protocols)
+    .on('error', () => undefined);
   signal.addEventListener('abort', () => socket.destroy(), { once: true });
   await once(socket, isTls ? 'secureConnect' : 'connect', { signal }).catch((cause: unknown) => {
     throw signal.aborted ? new ClientError('unreachable', 'no connection in time') : cause;

@@ -28,6 +28,7 @@ type Create = (target: ProbeTarget, options: ProberOptions) => Prober;
 type Results = readonly [ClientResult | null, ...(ClientResult | null)[]];
 
 const NO_ANSWER = 'no answer in time';
+const REFUSED = { isLoginRefused: true };
 const NOT_SENT = 'the check wasn’t sent, because the member hasn’t answered another request yet';
 
 const tryOnce = (request: ClientRequest, attempt: Attempt): Promise<ClientResult | null> => {
@@ -40,7 +41,12 @@ const tryOnce = (request: ClientRequest, attempt: Attempt): Promise<ClientResult
   const mayPause = hasCredentials(access) && (write !== null || fallback !== null);
   const standing = mayPause ? attempts.standing(name, clock.mono()) : null;
   if (standing !== null)
-    return Promise.resolve({ outcome: 'denied', did, error: withPlace(`${host}:${port}`, standing.error) });
+    return Promise.resolve({
+      outcome: 'denied',
+      did,
+      error: withPlace(`${host}:${port}`, standing.error),
+      ...(standing.kind === 'login' && REFUSED),
+    });
   const run = async (own: Attempt): Promise<ClientResult> => {
     try {
       const result: ClientResult = { outcome: 'ok', did, ...(await request(own)) };
@@ -48,8 +54,9 @@ const tryOnce = (request: ClientRequest, attempt: Attempt): Promise<ClientResult
       return result;
     } catch (cause) {
       const { outcome, error } = failureOf(cause, own.signal);
-      if (cause instanceof LoginRefused) attempts.refused(name, { kind: 'login', error }, clock.mono());
-      return { outcome, did, error: withPlace(`${host}:${port}`, error) };
+      const isRefused = cause instanceof LoginRefused;
+      if (isRefused) attempts.refused(name, { kind: 'login', error }, clock.mono());
+      return { outcome, did, error: withPlace(`${host}:${port}`, error), ...(isRefused && REFUSED) };
     }
   };
   const error = withPlace(`${host}:${port}`, NO_ANSWER);
@@ -154,7 +161,9 @@ export const createClientProber = (
       (own) => connectOnce(fallback, create, own).catch((cause: unknown) => faultOf(cause, own.signal)),
       { outcome: 'unreachable', did: 'connect', error: NO_ANSWER },
     );
-    return connected && { error: result?.error, ...connected };
+    return (
+      connected && { error: result?.error, ...(result?.isLoginRefused === true && REFUSED), ...connected }
+    );
   };
   return {
     probe: (_fresh, done) => {

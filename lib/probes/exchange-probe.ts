@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { Access } from '#lib/model/targets/access.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { classify, following, Landing, MAX_BODY_BYTES, messageOf, TOO_LARGE } from './probe-result.ts';
+import { classify, following, Landing, MAX_BODY_BYTES, messageOf, tooLarge } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 /** What is sent over a new connection, and where its reply ends. */
@@ -75,7 +75,7 @@ export const createExchangeProber = (
         if (answer.outcome === 'ok') setImmediate(connectAhead);
       });
       const read = (): void => {
-        if (line.bytes > MAX_BODY_BYTES) landing.land('http-status', `${where} ${TOO_LARGE}`);
+        if (line.bytes > MAX_BODY_BYTES) landing.land('http-status', `${where} ${tooLarge()}`);
         if (readReply === undefined || landing.hasLanded) return;
         try {
           const body = readReply(Buffer.concat(received));

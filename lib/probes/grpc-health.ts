@@ -1,11 +1,11 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 
+import { framed, unframed } from './grpc-messages.ts';
+import type { GrpcResponse } from './grpc-messages.ts';
 import { WrongAnswer } from './wrong-answer.ts';
 
-/** The messages of `grpc.health.v1.Health/Check` (gRPC documentation, "Health Checking Protocol" and "gRPC over HTTP2"). */
+/** The messages of `grpc.health.v1.Health/Check` (gRPC documentation, "Health Checking Protocol"). */
 
-/** A flag for compression, and the length of the message. */
-const PREFIX_BYTES = 5;
 const SERVING_STATUSES = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'];
 /** The index of each is its number in `grpc-status`. */
 const CODES = [
@@ -28,26 +28,14 @@ const CODES = [
   'UNAUTHENTICATED',
 ] as const;
 
-export interface GrpcResponse {
-  readonly httpStatus: number;
-  /** The value of `grpc-status`; null: there was none. */
-  readonly code: number | null;
-  readonly body: Buffer;
-}
-
 /** The body of a request. An empty service stands for the whole server. */
-export const healthRequest = (service: string): Buffer => {
-  const message = new BinaryWriter().tag(1, WireType.LengthDelimited).string(service).finish();
-  const prefix = Buffer.alloc(PREFIX_BYTES);
-  prefix.writeUInt32BE(message.length, 1);
-  return Buffer.concat([prefix, message]);
-};
+export const healthRequest = (service: string): Buffer =>
+  framed(new BinaryWriter().tag(1, WireType.LengthDelimited).string(service).finish());
 
 /** Null if the body isn't exactly one uncompressed message. */
 const servingStatusIn = (body: Buffer): string | null => {
   try {
-    if (body[0] !== 0 || body.readUInt32BE(1) !== body.length - PREFIX_BYTES) return null;
-    const reader = new BinaryReader(body.subarray(PREFIX_BYTES));
+    const reader = new BinaryReader(unframed(body));
     let status = 0;
     while (reader.pos < reader.len) {
       const [field, type] = reader.tag();

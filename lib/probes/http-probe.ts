@@ -10,8 +10,8 @@ import { LargeResponse, MalformedResponse, ResponseReader } from '#lib/runtime/n
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 
-import { etcdReasonIn } from './etcd-auth.ts';
-import { classify, Landing, MAX_BODY_BYTES, messageOf, TOO_LARGE } from './probe-result.ts';
+import { etcdReasonIn } from './etcd/auth.ts';
+import { classify, Landing, MAX_BODY_BYTES, messageOf, tooLarge } from './probe-result.ts';
 import type { Flight, Prober, ProberOptions } from './probe-result.ts';
 
 type HttpTarget = Extract<ProbeTarget, { kind: 'http' }>;
@@ -72,8 +72,12 @@ const landResponse = (
   }
 };
 
-const landLarge = ({ url }: HttpTarget, landing: Landing, status: number, date: Ms | undefined): void =>
-  landing.land('http-status', `${maskQuery(url)} ${TOO_LARGE}`, { status, date });
+const landLarge = (
+  { url, maxBytes }: HttpTarget,
+  landing: Landing,
+  status: number,
+  date: Ms | undefined,
+): void => landing.land('http-status', `${maskQuery(url)} ${tooLarge(maxBytes)}`, { status, date });
 
 const requestOf = (target: HttpTarget, url: URL): Buffer => {
   const body = target.body ?? '';
@@ -195,7 +199,7 @@ class PlainProber extends PlainConnection implements Prober {
     const isFirst = exchange.reader === null;
     const known = isFirst ? recall(count) : null;
     if (known !== null) return this.#finish(exchange, known);
-    const reader = (exchange.reader ??= new ResponseReader(null, MAX_BODY_BYTES));
+    const reader = (exchange.reader ??= new ResponseReader(null, this.#target.maxBytes ?? MAX_BODY_BYTES));
     try {
       reader.read(READ_BUFFER, count);
     } catch (cause) {
@@ -257,7 +261,13 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
   const url = new URL(target.url);
   const body = target.check?.body ?? target.body;
   const method = target.check?.method ?? (body === null ? 'GET' : 'POST');
-  const request = { url, method, headers: headersOf(target), body, maxBytes: MAX_BODY_BYTES };
+  const request = {
+    url,
+    method,
+    headers: headersOf(target),
+    body,
+    maxBytes: target.maxBytes ?? MAX_BODY_BYTES,
+  };
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
   const where = `${url.hostname}:${port}`;
   let inFlight = 0;

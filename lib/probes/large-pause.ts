@@ -2,7 +2,7 @@ import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
 import type { MemberQueue } from './member-queue.ts';
-import { ENDED_FLIGHT, repeatedFailure, TOO_LARGE } from './probe-result.ts';
+import { ENDED_FLIGHT, isTooLarge, repeatedFailure, tooLarge } from './probe-result.ts';
 import type { Prober } from './probe-result.ts';
 
 const FIRST_MS: Ms = 30_000;
@@ -26,11 +26,11 @@ export const withPauseIfTooLarge = (
   probe: (fresh, done) => {
     const pause = pausesAt.get(member)?.get(url);
     if (pause !== undefined && clock.mono() < pause.answer.monoAt + pause.ms) {
-      done(repeatedFailure(clock, pause.answer.error ?? TOO_LARGE, pause.answer.status));
+      done(repeatedFailure(clock, pause.answer.error ?? tooLarge(), pause.answer.status));
       return ENDED_FLIGHT;
     }
     return prober.probe(fresh, (answer) => {
-      if (answer.error?.endsWith(TOO_LARGE) === true) {
+      if (isTooLarge(answer.error)) {
         const ms = pause === undefined ? FIRST_MS : Math.min(LONGEST_MS, 2 * pause.ms);
         pausesAt.set(member, (pausesAt.get(member) ?? new Map<string, Pause>()).set(url, { answer, ms }));
       } else if (pause !== undefined) pausesAt.get(member)?.delete(url);

@@ -44,7 +44,8 @@ export interface ProberOptions {
 /** The metrics of a CockroachDB node are the longest. */
 export const MAX_BODY_BYTES = 4 * 1024 * 1024;
 /** How the error for a longer one ends. */
-export const TOO_LARGE = 'answered more than 4 MiB';
+export const tooLarge = (maxBytes = MAX_BODY_BYTES): string => `answered more than ${maxBytes / 2 ** 20} MiB`;
+export const isTooLarge = (error: string | null): boolean => /answered more than \d+ MiB$/.test(error ?? '');
 
 const UNREACHABLE = new Set([
   'EHOSTUNREACH',

@@ -9,7 +9,7 @@ export const TRIED: Readonly<Record<string, string | null>> = {
   cockroachdb: null,
   consul: 'Consul 1.7',
   elasticsearch: 'OpenSearch 3.5, Elasticsearch 9.2',
-  etcd: 'etcd 3.4, 3.6',
+  etcd: 'etcd 3.4, 3.5, 3.6, 3.7',
   galera: 'MariaDB 10.11',
   kafka: 'Kafka 4.1, 4.4',
   'kafka-exporter': null,

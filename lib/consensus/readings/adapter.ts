@@ -87,6 +87,8 @@ export interface HttpRequest {
   readonly okStatus: readonly number[];
   /** Where a user and a password are exchanged for a token, if the member asks for one. Absent: they are a header. */
   readonly tokenPath?: string;
+  /** The longest response. Absent: 4 MiB. */
+  readonly maxBytes?: number;
   /** Replaces `expects` of the system. */
   readonly expects?: readonly CredentialKind[];
 }
@@ -232,7 +234,7 @@ export const requestTo = (
     };
   }
   const url = `${scheme}://${place}${endpoint.path}`;
-  const { okStatus: status, body = null, headers, tokenPath } = endpoint;
+  const { okStatus: status, body = null, headers, tokenPath, maxBytes } = endpoint;
   const target: ProbeTarget = {
     kind: 'http',
     url,
@@ -240,6 +242,7 @@ export const requestTo = (
     body,
     access: accessAt(endpoint, access),
     ...(tokenPath === undefined ? {} : { tokenPath }),
+    ...(maxBytes === undefined ? {} : { maxBytes }),
   };
   return { url, target: headers === undefined ? target : { ...target, headers } };
 };

@@ -50,6 +50,7 @@ export const readingOf = (
     return {
       ...base,
       error: VERBATIM.includes(answer.outcome) ? (answer.error ?? answer.outcome) : answer.outcome,
+      isAbsent: answer.status === 404,
       isDenied:
         !isOptional &&
         !isWrongRole &&

@@ -61,3 +61,11 @@ test('a denied request about the whole cluster is forgotten once another member 
   readings.take({ ...asked, node: 'b', error: null, isDenied: false });
   assert.equal(readings.denial('a'), null);
 });
+
+test('an endpoint that a member lacks isn’t blamed when its status is late', () => {
+  const readings = start();
+  readings.take(readingOf('metrics', 0, { error: '404', isAbsent: true }));
+  assert.equal(readings.error('a'), '404');
+  readings.take(readingOf('status', 0, { fields: { term: 7 } }));
+  assert.equal(readings.error('a'), null);
+});

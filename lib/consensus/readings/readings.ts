@@ -75,8 +75,12 @@ export const createReadings = (
     fresh: (node: NodeId, now: Ms): readonly Reading[] =>
       inOrder(good, node).filter((reading) => now - reading.observedAt <= (staleMs[reading.endpoint] ?? 0)),
     nodes: (): readonly NodeId[] => [...good.keys()],
-    /** Why a member can't be read, verbatim. */
-    error: (node: NodeId): string | null => inOrder(bad, node)[0]?.error ?? null,
+    /** Why a member can't be read, verbatim. An endpoint that it never had doesn't explain why its status is late. */
+    error: (node: NodeId): string | null =>
+      inOrder(bad, node).find(
+        ({ endpoint, isAbsent }) =>
+          isAbsent !== true || endpoint === order[0] || good.get(node)?.has(order[0] ?? '') !== true,
+      )?.error ?? null,
     /** The error of a member that responds but rejects our credentials or certificate, verbatim. */
     denial: (node: NodeId): string | null =>
       inOrder(bad, node).find((reading) => reading.isDenied)?.error ?? null,

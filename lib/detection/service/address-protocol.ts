@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+
 import type { Adapter, Endpoint, MemberAccess } from '#lib/consensus/readings/adapter.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
@@ -37,9 +39,31 @@ const protocolOf = (endpoint: Endpoint): string | null => {
 const protocolIn = (reply: Buffer): string | null => {
   const text = reply.toString('latin1');
   if (text.startsWith('HTTP/')) return text.includes('access MongoDB over HTTP') ? 'mongodb' : 'http';
+  // The settings with which HTTP/2 begins. A port of etcd may speak only that.
+  if (reply[0] === 0 && reply[3] === 4 && reply.subarray(4, 9).every((byte) => byte === 0)) return 'http';
   if (/^-[A-Z]+ /.test(text)) return 'redis';
   const greeted = greetingIn(reply)?.protocol ?? 'other';
   return greeted === 'other' ? null : greeted;
+};
+
+/** Whether a server agrees to HTTP/2 in its TLS handshake. Those of gRPC close any other connection without a word. */
+const agreesToHttp2 = async (
+  { address, access }: Pick<MemberAccess, 'address' | 'access'>,
+  connector: Connector,
+): Promise<boolean> => {
+  const socket = connector.tcp(hostOf(address), portOf(address, 443), access, undefined, ['h2']);
+  try {
+    await once(
+      socket.on('error', () => undefined),
+      'secureConnect',
+      { signal: AbortSignal.timeout(CONNECT_MS) },
+    );
+    return 'alpnProtocol' in socket && socket.alpnProtocol === 'h2';
+  } catch {
+    return false;
+  } finally {
+    socket.destroy();
+  }
 };
 
 /**
@@ -48,7 +72,7 @@ const protocolIn = (reply: Buffer): string | null => {
  * @param isAnew ignores what is known of its greeting
  */
 export const detectProtocol = async (
-  { scheme, address }: Pick<MemberAccess, 'scheme' | 'address'>,
+  { scheme, address, access }: Pick<MemberAccess, 'scheme' | 'address' | 'access'>,
   request: RequestEndpoint,
   connector: Connector,
   isAnew = false,
@@ -71,7 +95,10 @@ export const detectProtocol = async (
   const { outcome, body = null, error = null } = (await request(ANY, {})) ?? {};
   if (body !== null) return { protocol: protocolIn(Buffer.from(body)), error: null, isOpen: true };
   // Servers of binary protocols close the connection.
-  if (outcome === 'reset') return { protocol: null, error: null, isOpen: true };
+  if (outcome === 'reset') {
+    const isHttp2 = scheme === 'https' && (await agreesToHttp2({ address, access }, connector));
+    return { protocol: isHttp2 ? 'http' : null, error: null, isOpen: true };
+  }
   return { protocol: null, error, isOpen: outcome !== 'refused' && outcome !== 'unreachable' };
 };
 

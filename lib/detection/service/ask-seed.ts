@@ -4,7 +4,7 @@ import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { accessFor } from '#lib/model/targets/withheld-credentials.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
+import { etcdByMetrics, etcdWithoutStatus, isForRootOnly } from '#lib/systems/etcd/by-metrics.ts';
 import { etcd } from '#lib/systems/etcd/etcd.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
@@ -32,7 +32,7 @@ export interface SystemSearch {
 /** Tries those systems on an address that speak its protocol. Never throws. @param search is updated */
 const searchSystem = async (
   query: SeedQuery,
-  member: Pick<MemberAccess, 'scheme' | 'address'>,
+  member: Pick<MemberAccess, 'scheme' | 'address' | 'access'>,
   connector: Connector,
   search: SystemSearch,
 ): Promise<SeedAnswer> => {
@@ -88,6 +88,10 @@ export const askSeed = async (
     const answer = await ('id' in system || requestTo !== undefined
       ? querySeed(query)
       : searchSystem(query, member, connector, system));
+    if (known === etcd && !answer.ok && isForRootOnly(answer.error)) {
+      const listed = await querySeed({ ...query, adapters: [etcdWithoutStatus] });
+      if (listed.ok) return { ...listed, adapter: etcd };
+    }
     // Its gateway may still list the members later.
     return answer.ok && answer.adapter === etcdByMetrics ? { ...answer, adapter: etcd } : answer;
   } catch (cause) {

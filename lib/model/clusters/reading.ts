@@ -120,5 +120,7 @@ export interface Reading {
    * even if other endpoints return its status.
    */
   readonly isDenied: boolean;
+  /** The member has no such endpoint. Absent: false. */
+  readonly isAbsent?: boolean;
   readonly fields: Fields;
 }

@@ -41,6 +41,8 @@ export const ClientResultSchema = z.object({
   isPartial: z.boolean().optional(),
   /** The server itself has declined the connection, so our network path works. */
   isTurnedAway: z.boolean().optional(),
+  /** The server doesn't accept the credentials, as opposed to a missing permission. */
+  isLoginRefused: z.boolean().optional(),
   /** Whether the server acts as the only writer. Absent: it didn't say. */
   isWritable: z.boolean().optional(),
   /** Of the successful request, without connecting and logging in. Absent: as long as the whole check. */

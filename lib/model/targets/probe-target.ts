@@ -22,6 +22,8 @@ type ProtocolTarget =
       readonly check?: HttpCheck;
       /** The path where etcd exchanges a user and a password for a token. */
       readonly tokenPath?: string;
+      /** The longest response. Absent: 4 MiB. */
+      readonly maxBytes?: number;
       /** How long a TLS connection is used. Absent: a minute. */
       readonly reconnectMs?: Ms;
       /** JSON body of a POST request; null: GET. */

@@ -3,7 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import type { SeriesSource } from '../series-source.ts';
 import type { System } from '../system.ts';
 
-import { etcd, LOGIN, serving } from './etcd.ts';
+import { etcd, LOGIN, MEMBER_LIST, members, serving } from './etcd.ts';
 
 const metrics: Rules<'quotaUsed'> = {
   ...etcd.fields.metrics,
@@ -67,6 +67,17 @@ export const etcdByMetrics: System = {
   liveness: 'metrics',
   fields: { metrics, health },
   leadership: 'newest-term',
+};
+
+/** Whether an error of `Status` shows a version that allows that call only to the role `root`. */
+export const isForRootOnly = (error: string | null): boolean =>
+  error?.includes('etcdserver: permission denied') === true;
+
+/** Those versions still list their members for any user. */
+export const etcdWithoutStatus: System = {
+  ...etcdByMetrics,
+  endpoints: { ...etcdByMetrics.endpoints, members: MEMBER_LIST },
+  fields: { ...etcdByMetrics.fields, members },
 };
 
 /** Only newer versions have it. It counts how often an alarm was raised, so it may stay above 0 after `alarm disarm`. */

@@ -6,7 +6,7 @@ import type { TestContext } from 'node:test';
 import { requestTo } from '#lib/consensus/readings/adapter.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { portOf, toHostPort } from '#lib/model/targets/host-port.ts';
-import { credentialWanted } from '#lib/probes/etcd-auth.ts';
+import { credentialWanted } from '#lib/probes/etcd/auth.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 

@@ -1,3 +1,4 @@
+import type { Endpoint } from '#lib/consensus/readings/adapter.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { asHistogram } from '#lib/model/clusters/reading.ts';
 import type { Histogram } from '#lib/model/clusters/reading.ts';
@@ -34,7 +35,7 @@ const status: Rules = {
   ],
 };
 
-const members: Rules = {
+export const members: Rules = {
   members: {
     members: 'members[*]',
     fields: {
@@ -98,6 +99,17 @@ const leaderStats: Rules = {
 /** Also for the endpoints that need no token, since they would otherwise get the password as a header. */
 export const LOGIN = { tokenPath: '/v3/auth/authenticate' } as const;
 
+export const MEMBER_LIST: Endpoint = {
+  path: '/v3/cluster/member/list',
+  ...LOGIN,
+  body: '{"linearizable":false}',
+  parse: 'json',
+  intervalMs: 5000,
+  calmMs: 15_000,
+  timeoutMs: 2000,
+  okStatus: [200],
+};
+
 /** etcd 3.4 and later. `/health` queries the whole cluster, so it doesn't show whether a single member is alive. */
 export const etcd: System = {
   id: 'etcd',
@@ -135,16 +147,7 @@ export const etcd: System = {
       timeoutMs: 1000,
       okStatus: [200],
     },
-    members: {
-      path: '/v3/cluster/member/list',
-      ...LOGIN,
-      body: '{"linearizable":false}',
-      parse: 'json',
-      intervalMs: 5000,
-      calmMs: 15_000,
-      timeoutMs: 2000,
-      okStatus: [200],
-    },
+    members: MEMBER_LIST,
     metrics: {
       path: '/metrics',
       ...LOGIN,

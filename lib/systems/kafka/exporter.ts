@@ -18,6 +18,9 @@ const BROKERS = 'kafka_brokers';
 const MAX_GROUPS = 1000;
 const MAX_OFFSETS = 10_000;
 
+/** Exporters have several series for each partition, and large clusters have 100,000 of them. */
+export const EXPORTER_BYTES = 16 * 2 ** 20;
+
 const nameOf = ({ labels }: MetricSample): string => `${labels.topic}-${labels.partition}`;
 
 /** Partitions and consumer groups in the form in which the rules for Kafka read them. */
@@ -73,6 +76,7 @@ export const kafkaExporter: System = {
       parse: { families: [LEADER, REPLICAS, IN_SYNC, END, MEMBERS, COMMITTED, BROKERS], toJson: clusterIn },
       intervalMs: 30_000,
       timeoutMs: 15_000,
+      maxBytes: EXPORTER_BYTES,
       okStatus: [200],
     },
   },

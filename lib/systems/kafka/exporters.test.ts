@@ -3,10 +3,17 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import { requestTo } from '#lib/consensus/readings/adapter.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { toHostPort } from '#lib/model/targets/host-port.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
 import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { replayWatch } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 
+import { probeOnce } from '../service/probe-once.ts';
 import { assertCharts } from '../testdata/charts.ts';
 import { kafkaExporter } from './exporter.ts';
 
@@ -122,4 +129,16 @@ test('thousands of partitions in hostile metrics are read in time, and their off
   const { consumerGroups, partitions } = body.value as Readonly<Record<string, readonly unknown[]>>;
   assert.deepEqual([partitions?.length, consumerGroups?.length], [50_000, 1000]);
   assert.equal(bodyOf(parse, Buffer.from('kafka_brokers{ 1\n'), rules), null);
+});
+
+test('a response with 100,000 series is read, and a longer one names the limit', async (t) => {
+  let megabytes = 9;
+  const server = await serve((_request, response) => response.end(Buffer.alloc(megabytes * 2 ** 20, '#\n')));
+  t.after(server.stop);
+  const member = { scheme: 'http', address: toHostPort(server.address), access: OPEN_ACCESS } as const;
+  const { target } = requestTo(member, kafkaExporter.endpoints.cluster ?? assert.fail()) ?? assert.fail();
+  const probe = () => probeOnce(target, 30_000, { clock: systemClock, connector: createConnector() });
+  assert.equal((await probe()).outcome, 'ok');
+  megabytes = 17;
+  assert.match((await probe()).error ?? '', /more than 16 MiB$/);
 });

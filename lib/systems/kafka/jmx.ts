@@ -3,6 +3,7 @@ import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import { LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { EXPORTER_BYTES } from './exporter.ts';
 import { rules } from './rules.ts';
 
 /**
@@ -85,6 +86,7 @@ export const kafkaJmx: System = {
       isSlow: true,
       intervalMs: 10_000,
       timeoutMs: 8000,
+      maxBytes: EXPORTER_BYTES,
       okStatus: [200],
     },
     alive: { path: '/-/healthy', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200] },

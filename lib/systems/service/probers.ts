@@ -5,6 +5,7 @@ import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import { withCredentialsIfAsked } from '#lib/probes/asked-probe.ts';
 import { createClientProber } from '#lib/probes/client-probe.ts';
 import { createDnsProber } from '#lib/probes/dns-probe.ts';
+import { createGatewayProber } from '#lib/probes/etcd/gateway-probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
 import type { Exchange } from '#lib/probes/exchange-probe.ts';
 import { createGrpcProber } from '#lib/probes/grpc-probe.ts';
@@ -18,7 +19,7 @@ import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { QueuedProber } from '#lib/probes/queued-prober.ts';
 import type { QueuedOptions } from '#lib/probes/queued-prober.ts';
 import { createTcpProber } from '#lib/probes/tcp-probe.ts';
-import { createTokenProber } from '#lib/probes/token-probe.ts';
+import { createTokenProber } from '#lib/probes/etcd/token-probe.ts';
 
 import { PING, readPong } from '../ceph/ping.ts';
 import { createKafkaProber } from '../kafka/network/probe.ts';
@@ -58,7 +59,7 @@ const createWebProber = (target: Extract<HeldTarget, { kind: 'http' }>, options:
   const create = (sent: Access, refusals?: LoginPauseOptions['refusalIn']): Prober =>
     createWithLoginPause(
       { ...target, access: sent },
-      (each) => createHttpProber(each, options),
+      (each) => (tokenPath === undefined ? createHttpProber : createGatewayProber)(each, options),
       options,
       refusals,
     );

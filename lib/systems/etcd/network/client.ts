@@ -1,16 +1,13 @@
 import { LRUCache } from 'lru-cache';
 
 import { credentialsOf } from '#lib/consensus/readings/login.ts';
-import {
-  ClientError,
-  LoginRefused,
-  readError,
-  requestHttp,
-  statusError,
-} from '#lib/probes/client-attempt.ts';
+import { ClientError, LoginRefused, readError, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-import { credentialWanted, etcdReasonIn } from '#lib/probes/etcd-auth.ts';
+import { credentialWanted, etcdReasonIn } from '#lib/probes/etcd/auth.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
+
+import { requestGateway } from './gateway.ts';
+import type { GatewayResponse } from './gateway.ts';
 
 /** The header that was last asked for, by member and credentials. Each login costs etcd a password hash. */
 const headers = new LRUCache<string, string>({ max: 2000 });
@@ -24,38 +21,29 @@ const errorOf = ({ status, text }: { readonly status: number; readonly text: str
 
 const logIn = async (attempt: Attempt, authorization: string): Promise<string> => {
   const { username: name, password } = credentialsOf(authorization);
-  const response = await requestHttp(
-    attempt,
-    { method: 'POST', path: '/v3/auth/authenticate', body: JSON.stringify({ name, password }) },
-    null,
-  );
+  const response = await requestGateway(attempt, '/v3/auth/authenticate', { name, password }, null);
   const token = /"token":\s*"([\w.-]+)"/.exec(response.text)?.[1];
   if (token === undefined) throw errorOf(response);
   return token;
 };
 
-/** Calls the gRPC gateway, with a password only if the response asks for credentials. */
-const call = async (
-  attempt: Attempt,
-  path: string,
-  body: object,
-): Promise<{ status: number; text: string; durationMs: number }> => {
+/** Calls etcd, with a password only if the response asks for credentials. */
+const call = async (attempt: Attempt, path: string, body: object): Promise<GatewayResponse> => {
   const {
     host,
     port,
     access: { authorization },
   } = attempt.target;
   const key = `${host} ${port} ${authorization}`;
-  const request = { method: 'POST', path, body: JSON.stringify(body) };
-  if (authorization?.startsWith('Basic ') !== true) return requestHttp(attempt, request);
+  if (authorization?.startsWith('Basic ') !== true) return requestGateway(attempt, path, body, authorization);
   const sent = headers.get(key) ?? null;
-  const response = await requestHttp(attempt, request, sent);
+  const response = await requestGateway(attempt, path, body, sent);
   const wanted = credentialWanted(sent, response.status, response.text);
   if (wanted === null) return response;
   headers.delete(key);
   const header = wanted === 'token' ? await logIn(attempt, authorization) : authorization;
   headers.set(key, header);
-  return requestHttp(attempt, request, header);
+  return requestGateway(attempt, path, body, header);
 };
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');

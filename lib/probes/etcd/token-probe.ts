@@ -7,14 +7,14 @@ import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { addressOfUrl } from '#lib/runtime/network/refused-logins.ts';
 
-import { credentialWanted } from './etcd-auth.ts';
-import type { Credential } from './etcd-auth.ts';
-import { createHttpProber } from './http-probe.ts';
-import { refusalByStatus } from './login-pause.ts';
-import type { LoginPauseOptions } from './login-pause.ts';
-import { queueOf } from './member-queue.ts';
-import { following, Landing } from './probe-result.ts';
-import type { Flight, Prober, ProberOptions } from './probe-result.ts';
+import { credentialWanted } from './auth.ts';
+import type { Credential } from './auth.ts';
+import { createGatewayProber } from './gateway-probe.ts';
+import { refusalByStatus } from '../login-pause.ts';
+import type { LoginPauseOptions } from '../login-pause.ts';
+import { queueOf } from '../member-queue.ts';
+import { following, Landing } from '../probe-result.ts';
+import type { Flight, Prober, ProberOptions } from '../probe-result.ts';
 
 type HttpTarget = Extract<ProbeTarget, { kind: 'http' }>;
 
@@ -41,7 +41,7 @@ const requestToken = (target: HttpTarget, url: string, options: ProberOptions): 
   new Promise((resolve) => {
     const { username: name, password } = credentialsOf(target.access.authorization ?? '');
     const access = { ...target.access, authorization: null };
-    const prober = createHttpProber(
+    const prober = createGatewayProber(
       { ...target, url, status: [200], body: JSON.stringify({ name, password }), access },
       { ...options, onReset: () => undefined },
     );
@@ -117,7 +117,9 @@ export const createTokenProber = (
       useWantedCredential();
       const landing = new Landing(clock, done);
       const land = (answer: ProbeAnswer): void => landing.land(answer.outcome, answer.error, answer);
-      const deny = (error: string): void => landing.land('http-status', error, { status: 401 });
+      // Only a rejection says that the credentials are wrong. Without a token, etcd answers 400.
+      const deny = (error: string, isRejected = false): void =>
+        landing.land('http-status', error, { status: isRejected ? 401 : 400 });
       let flight: Flight = prober.probe(fresh, (answer) => {
         const wanted = wantedBy(answer, sent);
         if (wanted === null) return land(answer);
@@ -128,7 +130,7 @@ export const createTokenProber = (
         };
         void Promise.resolve(wanted === 'token' ? logIn() : null).then((login) => {
           if (landing.hasLanded || isClosed) return;
-          if (login !== null && 'error' in login) return deny(login.error);
+          if (login !== null && 'error' in login) return deny(login.error, login.isRejected);
           useWantedCredential();
           flight = prober.probe(false, land);
         });

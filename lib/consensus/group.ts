@@ -64,6 +64,7 @@ import type { MemberObstacle } from './view/quorum/obstacles.ts';
 import { unreadableIn } from './view/readability.ts';
 import { createRecovery } from './view/recovery.ts';
 import type { Recovery } from './view/recovery.ts';
+import { createRefusedLogins } from './view/refused-logins.ts';
 import { shownCluster } from './view/shown-cluster.ts';
 import type { ClusterSnapshot } from './view/view.ts';
 
@@ -313,6 +314,7 @@ export const createGroup = (
   const followUncounted = createUncounted(ids, view.known);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
+  const logins = createRefusedLogins();
   const noveltyOf = createNovelty();
   let novelty: Novelty = 'news';
   const findObstacle = (node: NodeId): MemberObstacle | null =>
@@ -326,8 +328,10 @@ export const createGroup = (
         leaderChanges.stopped(spec.node, answer.monoAt);
       if (spec.target.kind === 'client') {
         repeated = clientChecks.take(spec, answer) ? spec.key : null;
-        const result = JSON.stringify({ ...resultOf(answer), durationMs: undefined });
-        novelty = noveltyOf(spec.key, { error: result, fields: {}, observedAt: answer.monoAt });
+        const result = resultOf(answer);
+        if (spec.target.write === null) logins.takeCheck(spec, result);
+        const error = JSON.stringify({ ...result, durationMs: undefined });
+        novelty = noveltyOf(spec.key, { error, fields: {}, observedAt: answer.monoAt });
       }
       if (spec.reads === null || spec.target.kind === 'client') return false;
       const isStatement = spec.reads === statement;
@@ -337,6 +341,7 @@ export const createGroup = (
         bodies,
       });
       view.read(reading);
+      logins.take(spec, answer, reading);
       if (reading.error === null) clientChecks.noteResponse(answer.monoAt);
       novelty = noveltyOf(spec.key, reading);
       repeated = clientChecks.takeHealth(reading) ? spec.key : null;
@@ -408,6 +413,7 @@ export const createGroup = (
         dataError: blindSpots.error(cluster, mono),
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
         uncounted,
+        refusedLogins: logins.errors(),
         maintenanceAlarms: adapter.maintenanceAlarms,
         isProbedAtClientPort: adapter.isProbedAtClientPort,
         hasUncleanElection: unclean.length > 0,

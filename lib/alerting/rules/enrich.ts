@@ -28,6 +28,7 @@ export interface EnrichOptions {
 }
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
+const OF_OUR_ACCESS = ['WriteCheckFailing', 'LoginRefused'];
 const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 
 /** The cause of the incident whose host, rack or zone a node has failed with. */
@@ -112,7 +113,7 @@ export const createEnrich = ({ projection, externalUrl, naming, render }: Enrich
     if (cluster.level === 'healthy')
       return {
         description: joined(
-          labels.alertname === 'WriteCheckFailing' ? cluster.why : null,
+          OF_OUR_ACCESS.includes(labels.alertname ?? '') ? cluster.why : null,
           description,
           cluster.sentence,
         ),

@@ -19,18 +19,19 @@ interface Fault extends Pick<Simulation, 'killed'> {
   isHealthy?: Of<boolean>;
   isOffline?: (tMs: number) => boolean;
   address?: string;
+  hasLogin?: boolean;
 }
 
 /** An etcd that member 1 leads. Faults begin at 0. */
 const play = (
-  { write, read, status, metrics, isHealthy, isOffline, address, killed = {} }: Fault,
+  { write, read, status, metrics, isHealthy, isOffline, address, hasLogin, killed = {} }: Fault,
   endMs = 25_000,
 ) =>
   simulate(etcd, {
     port: 2379,
     endMs,
     killed,
-    settings: write === undefined ? {} : { write_check: { address } },
+    settings: { write_check: write && { address }, basic_auth: hasLogin && { username: 'a', password: 'b' } },
     serve: (target, tMs) => ({
       outcome: isOffline?.(tMs) ? 'unreachable' : 'ok',
       did: target.write === null ? 'read' : 'write',
@@ -199,9 +200,62 @@ test('the margin and ok-to-stop leave out a member that is stuck or falls behind
   };
   for (const [kind, fault] of Object.entries(faults)) {
     const moments = play(fault);
-    assert.equal(shown(moments), `at-risk, no-spare, ${kind} n3`);
+    const partly = kind === 'stuck' ? ' outage, members-fail-requests n3' : '';
+    assert.equal(shown(moments), `at-risk${partly}, no-spare, ${kind} n3`);
     assert.deepEqual(moments.findLast(({ stops }) => stops !== null)?.stops?.allowed, ['n3']);
   }
+});
+
+const cutOff: Of<object> = (member, tMs) => (member === 3 && tMs > 0 ? { leader: '0' } : {});
+
+test('a member that is cut off lowers the margin, although no link is reported as broken', () => {
+  const moments = play({ status: cutOff });
+  assert.equal(shown(moments), 'at-risk, no-spare, disagrees n3');
+  assert.deepEqual(moments.at(-1)?.cluster.status.quorum?.margin, { optimistic: 0, pessimistic: 0 });
+});
+
+test('requests that hang at one member are a partial outage, although writes succeed at another', () => {
+  const at3 =
+    (result: Partial<ClientResult>): Of<Partial<ClientResult>> =>
+    (member, tMs) =>
+      member === 3 && tMs > 0 ? result : {};
+  assert.equal(
+    shown(play({ write: () => ({}), status: cutOff, read: at3(FAILED) })),
+    'at-risk outage, members-fail-requests n3, no-spare, disagrees n3',
+  );
+  assert.equal(
+    shown(play({ read: at3(UNREACHABLE) })),
+    'at-risk, no-spare, no-connections n3',
+    'clients turn to the next one',
+  );
+});
+
+test('a member counts for sure only if it reports, or if the leader hears it', () => {
+  const marginWith = (heard: string) => {
+    const status: Of<object> = (member, tMs) =>
+      member === 3 && tMs > 0 ? { header: {}, leader: undefined, raftTerm: undefined } : {};
+    return play({ status, metrics: (member) => (member === 1 ? heard : 'up 1') }).at(-1)?.cluster.status
+      .quorum?.margin;
+  };
+  assert.deepEqual(marginWith('up 1'), { optimistic: 1, pessimistic: 0 });
+  assert.deepEqual(marginWith('etcd_network_active_peers{Remote="3"} 1'), { optimistic: 1, pessimistic: 1 });
+});
+
+test('a killed member stays down, although one that is cut off still lists it as connected', () => {
+  const moments = play({
+    killed: { n2: 0 },
+    status: cutOff,
+    metrics: (member, tMs) => `etcd_network_active_peers{Remote="2"} ${Number(member === 3 || tMs < 0)}`,
+  });
+  assert.ok(between(moments, 2000).every(({ nodes }) => nodes.get('n2')?.status.state === 'down'));
+});
+
+test('a refused login is a warning of its own, and a missing permission for the read is none', () => {
+  assert.equal(shown(play({ hasLogin: true, read: () => DENIED })), 'healthy');
+  const read = from0({ ...DENIED, isLoginRefused: true }, 15_000);
+  const moments = play({ hasLogin: true, read }, 30_000);
+  assert.equal(shown(between(moments, 0, 14_000)), 'healthy, login-refused n1 n2 n3');
+  assert.equal(shown(moments), 'healthy');
 });
 
 test('writes that crawl are slow, by the write check or by the members’ disks', () => {

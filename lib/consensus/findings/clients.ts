@@ -69,6 +69,25 @@ export const writesShow = showing(writeFault);
 /** A check for one result of the requests that each member gets. */
 export const requestsShow = showing(requestFault);
 
+/**
+ * The members that take connections and then fail the requests, while another one has served since. Clients that use all
+ * members don't turn to the next one, as they would after a refused connection.
+ */
+export const failingMembers = ({ clients, cluster, liveness }: ReportedFacts): Evidence | null => {
+  if (clients?.writers !== 'any') return null;
+  const { failing, members } = clients;
+  const serving = [...members].filter(([node, { outcome }]) => outcome === 'ok' && !failing.has(node));
+  const found = [...failing].filter(
+    ([node, { outcome, sentAt }]) =>
+      outcome === 'failed' &&
+      liveness(node).isMaintained !== true &&
+      cluster.members.some((each) => each.node === node && each.membership !== 'learner') &&
+      serving.some(([, check]) => check.sentAt > sentAt),
+  );
+  const [first] = found;
+  return first === undefined ? null : { ...errorOf(first[1]), subjects: found.map(([node]) => node) };
+};
+
 /** Whether writes only queue at members that are cut off or stuck, while the others are merely idle. */
 export const isStallLocal = ({ view, uncounted, clients, cluster }: ReportedFacts): boolean => {
   const { leader, outlook } = view;

@@ -39,6 +39,8 @@ export interface Facts {
   readonly clients?: ClientEvidence & Pick<Clients, 'writers'>;
   /** The members that respond, but that the margin leaves out. */
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
+  /** The error of each member that doesn't accept our credentials. */
+  readonly refusedLogins?: ReadonlyMap<NodeId, string>;
   /** See `Adapter`. */
   readonly maintenanceAlarms?: RegExp | undefined;
   readonly isProbedAtClientPort?: boolean | undefined;

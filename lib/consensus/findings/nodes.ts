@@ -64,3 +64,9 @@ export const silentPlace = ({ nodes, before, now }: Facts): Evidence | null => {
   if (domain === null) return null;
   return { domain, since: named?.place === placeName(domain) ? named.since : (domain.silentSince ?? now) };
 };
+
+/** How many of the nodes that hold the data are up and down, if those aren't the members and the leader counts them. */
+export const dataNodes = ({ view, known }: ReportedFacts): { readonly up: number; readonly down: number } => {
+  const { dataNodesUp, dataNodesDown } = known?.(view.leader.node ?? '') ?? {};
+  return { up: Number(dataNodesUp ?? 0), down: Number(dataNodesDown ?? 0) };
+};

@@ -88,10 +88,8 @@ export const missingWording = (facts: ReportedFacts): Wording => {
 export const marginWording = (facts: ReportedFacts, isHealthy: boolean): Wording => {
   const { name } = facts.cluster;
   const { limit } = facts.view.writes;
-  const {
-    rule,
-    margin: { pessimistic: margin },
-  } = quorumOf(facts);
+  const { rule } = quorumOf(facts);
+  const margin = Math.max(0, quorumOf(facts).margin.pessimistic);
   const detail = rule === 'majority' ? null : 'why.margin';
   if (!isHealthy)
     return worded(message('verdict.degraded', { rule, name, margin }), 'headline.degraded', detail);

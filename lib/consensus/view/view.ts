@@ -29,7 +29,7 @@ import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
 import type { Commit } from './log/progress.ts';
 import type { IdentityEvidence } from './members/identity.ts';
 import { createMembership } from './members/membership.ts';
-import { areMissing, provesLife } from './members/proof-of-life.ts';
+import { areMissing, provesLife, witnessesOf } from './members/proof-of-life.ts';
 import { marginWith } from './outlook.ts';
 import type { Outlook } from './outlook.ts';
 import { createReplicaSets } from './partitions/replica-sets.ts';
@@ -314,7 +314,9 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       links.read(reading, reports.resolve);
     },
     peersHear: (node, now, silentMs, refuses) =>
-      ofOthers(node, now).some((statement) => provesLife(statement, node, now - silentMs, options, refuses)),
+      witnessesOf(ofOthers(node, now), node, now - silentMs).some((statement) =>
+        provesLife(statement, node, now - silentMs, options, refuses),
+      ),
     peersMiss: (node, now, heardAt) => areMissing(ofOthers(node, now), node, heardAt),
     groups: (query) => replication?.page(query) ?? null,
     isRejected: reports.isRejected,

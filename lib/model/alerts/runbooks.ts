@@ -37,6 +37,7 @@ export const RUNBOOKS = [
   'ReplicasOutOfSync',
   'WriteCheckUnreachable',
   'WriteCheckFailing',
+  'LoginRefused',
   'MonitorDiskFailing',
   'MonitorDiskAlmostFull',
   'MonitorDatabaseUnreachable',

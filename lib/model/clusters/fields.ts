@@ -73,7 +73,7 @@ export interface DeclaredFields {
   replicasNeeded: number;
   /** False: this replica is never one of those. */
   confirmsWrites: boolean;
-  /** How many sentinels a failover needs. */
+  /** How many sentinels a failover needs, or else how many standbys. */
   votesNeeded: number;
   /** Whether it could take over. */
   standby: 'ready' | 'detached' | 'unfit';
@@ -104,6 +104,9 @@ export interface DeclaredFields {
   obstacle: 'stuck' | 'passive' | 'behind' | 'cut-off' | 'unread';
   /** Whether any data of the cluster does, if no replication groups are reported. */
   lacksReplicas: boolean;
+  /** Of a leader that manages other nodes with the data: how many of those work, and how many don't. */
+  dataNodesUp: number;
+  dataNodesDown: number;
   /** It leads replicas, and keeps no log on disk. */
   isVolatile: boolean;
   /** It writes a snapshot when it is stopped. */

@@ -92,7 +92,7 @@ void describe('ClickHouse Keeper', () => {
     assert.deepEqual(leadersIn(between(moments, ELECTED_AT + BEHIND_MS)), ['n2']);
     assert.equal(leadersIn(moments).lastIndexOf('n1'), 0, 'it never leads again');
     const { status, members } = moments.at(-1)?.cluster ?? assert.fail();
-    assert.deepEqual([status.level, status.why?.code], ['degraded', 'why.disagrees']);
+    assert.deepEqual([status.level, status.why?.code], ['at-risk', 'why.disagrees']);
     assert.ok(members.every(({ isLagging }) => isLagging !== true));
   });
 

@@ -6,6 +6,7 @@ import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
 import { fieldsIn, ledIn, readRecording, replayRecording } from '../testdata/recording.ts';
+import { simulate } from '../testdata/simulate.ts';
 
 import { kubernetesControllers } from './controllers.ts';
 
@@ -21,6 +22,22 @@ const play = (scenario: string) => {
 };
 const activeIn = (moments: readonly Moment[]): Set<string | null | undefined> =>
   new Set(moments.map(({ cluster }) => cluster.status.leader?.node));
+
+void test('an operator is healthy although its metrics port has no /healthz', () => {
+  const moments = simulate(kubernetesControllers, {
+    port: 8080,
+    members: 2,
+    endMs: 0,
+    respond: (member, target) => {
+      assert.ok(target.kind === 'http');
+      if (target.url.endsWith('/metrics'))
+        return { body: `leader_election_master_status{name="a"} ${Number(member === 'n1')}\n` };
+      return { status: 404, outcome: target.status.includes(404) ? 'ok' : 'http-status' };
+    },
+  });
+  const { level, quorum } = moments.at(-1)?.cluster.status ?? assert.fail();
+  assert.deepEqual([level, quorum?.margin.pessimistic], ['healthy', 1]);
+});
 
 void describe('Kubernetes controllers', () => {
   void test('the holder of the lease is active, and the others stand by', () => {

@@ -28,8 +28,15 @@ export const kubernetesControllers: System = {
   expects: ['token'],
   endpoints: {
     metrics: { path: '/metrics', parse: 'metrics', intervalMs: 2000, timeoutMs: 1000, okStatus: [200] },
-    // Includes the lease: 500 if an instance can't renew it, but goes on.
-    healthz: { path: '/healthz', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200, 500] },
+    // Includes the lease: 500 if an instance can't renew it, but goes on. Operators have it at another port, and their
+    // 404 is a heartbeat too.
+    healthz: {
+      path: '/healthz',
+      parse: 'none',
+      intervalMs: 1000,
+      timeoutMs: 1000,
+      okStatus: [200, 404, 500],
+    },
   },
   liveness: 'healthz',
   fields: { metrics },

@@ -4,6 +4,7 @@ import type { Clients } from '#lib/consensus/readings/adapter.ts';
 import { addressAt, listedAddresses, listedAddressOf } from '#lib/consensus/readings/client-addresses.ts';
 import type { Body, Scope } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 
 type Known = Scope['fields'];
@@ -48,6 +49,11 @@ export const postgresAddressOf: NonNullable<Clients['addressOf']> = (probed, kno
     (areAlike ? addressAt(hostOf(probed), port) : null)
   );
 };
+
+/** Only the main loop of a member renews its entry in the store, and only that loop takes over. */
+export const hasHungLoop = ({ isLoopLate, memberId, members }: Known): boolean =>
+  isLoopLate === true ||
+  (memberId != null && isMembers(members) && members.every(({ id }) => id !== memberId));
 
 /** Members are read at different times, so replicas are compared with what the primary had three responses ago. */
 const POSITIONS = 4;

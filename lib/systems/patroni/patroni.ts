@@ -6,6 +6,7 @@ import type { System } from '../system.ts';
 
 import {
   clientAddressesIn,
+  hasHungLoop,
   isLeftBehind,
   positionsOf,
   postgresAddressOf,
@@ -40,6 +41,7 @@ const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
           : null,
     },
     { json: 'pause', map: { true: 'unfit' }, mapDefault: null },
+    { json: 'watchdog_failed', map: { true: 'unfit' }, mapDefault: null },
     {
       join: [{ json: 'role' }, { json: 'state' }],
       map: { '~replica (running|streaming|in archive recovery)': 'ready' },
@@ -48,6 +50,7 @@ const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
   ],
   obstacle: [
     { json: 'state', map: { '~running|streaming': null }, mapDefault: 'behind' },
+    { derive: (fields) => (fields.role === 'follower' && hasHungLoop(fields) ? 'passive' : null) },
     { json: '[?role=replica].replication_state', map: { streaming: null }, mapDefault: 'behind' },
     {
       derive: ({ role, isTooFarBehind }) =>
@@ -85,7 +88,12 @@ const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
   lastIndex: [{ field: 'commitIndex' }, { json: 'xlog.received_location' }],
   positions: { derive: positionsOf },
   requiredIndex: { derive: requiredIndexOf },
-  alarms: { json: 'pause', map: { true: 'pause' }, mapDefault: null },
+  alarms: {
+    lists: [
+      { json: 'pause', map: { true: 'pause' }, mapDefault: null },
+      { json: 'watchdog_failed', map: { true: 'watchdog failed' }, mapDefault: null },
+    ],
+  },
   quorate_patroni_timeline: { json: 'timeline' },
   quorate_patroni_sync_standbys: { strings: 'replication[?sync_state!=async].application_name', default: 0 },
   refusal: {
@@ -101,14 +109,25 @@ const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
   },
 };
 
+/** `/liveness` has the status 503 if the main loop hasn't run for long. The API has other threads, and goes on. */
+const loop: Rules<'isLoopLate'> = {
+  isLoopLate: { field: 'httpStatus', map: { 503: true }, mapDefault: false },
+};
+
 /** Where each timeline ended and the next one began. */
 const history: Rules = { endedTerm: { json: '[-1][0]' }, termStart: { json: '[-1][1]' } };
 
 /** The members in the configuration store. One that is down disappears from it after a while. */
-const cluster: Rules<'asynchronous' | 'isTooFarBehind'> = {
+const cluster: Rules<'asynchronous' | 'isTooFarBehind' | 'quorumStandbys'> = {
   clientAddresses: { derive: (_fields, _before, body) => clientAddressesIn(body) },
   isTooFarBehind: { derive: (fields, _before, body) => isLeftBehind(fields, body) },
   asynchronous: { strings: 'members[?role=replica].name' },
+  quorumStandbys: { strings: 'members[?role=quorum_standby].name' },
+  // With quorum commit, any of them may be the only one with the last commit, so enough must respond to include one that has it.
+  votesNeeded: {
+    derive: ({ quorumStandbys, standbysPerCommit }) =>
+      isStrings(quorumStandbys) ? quorumStandbys.length - Number(standbysPerCommit ?? 1) + 1 : null,
+  },
   members: {
     lists: [
       {
@@ -120,7 +139,8 @@ const cluster: Rules<'asynchronous' | 'isTooFarBehind'> = {
 };
 
 /** The dynamic configuration. */
-const config: Rules<'isSynchronous' | 'maxLag' | 'loopWait' | 'retryTimeout'> = {
+const config: Rules<'isSynchronous' | 'maxLag' | 'loopWait' | 'retryTimeout' | 'standbysPerCommit'> = {
+  standbysPerCommit: { json: 'synchronous_node_count' },
   loopWait: { json: 'loop_wait' },
   retryTimeout: { json: 'retry_timeout' },
   maxLag: { json: 'maximum_lag_on_failover', default: 1_048_576 },
@@ -167,12 +187,20 @@ export const patroni: System = {
     leader: { path: '/leader', parse: 'json', intervalMs: 1000, timeoutMs: 1000, okStatus: [200, 503] },
     // Doesn't query PostgreSQL, which may be busy or stopped.
     liveness: { path: '/liveness', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200, 503] },
+    loop: {
+      path: '/liveness',
+      parse: 'text',
+      intervalMs: 5000,
+      calmMs: 15_000,
+      timeoutMs: 1000,
+      okStatus: [200, 503],
+    },
     history: { path: '/history', ...FROM_STORE },
     cluster: { path: '/cluster', ...FROM_STORE },
     config: { path: '/config', ...FROM_STORE },
   },
   liveness: 'liveness',
-  fields: { leader, history, cluster, config },
+  fields: { leader, loop, history, cluster, config },
   clients: {
     writers: 'leader',
     hasRead: true,

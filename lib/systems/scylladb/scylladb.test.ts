@@ -64,6 +64,21 @@ const play = (
   });
 const follow = (leader: number, id: number): Said => ({ state: id === leader ? LEADER : FOLLOWER });
 
+void test('a node whose metrics have neither gossip nor Raft hasn’t started, and the cluster isn’t healthy', () => {
+  const moments = simulate(scylladb, {
+    port: 9180,
+    endMs: 0,
+    respond: (member, target) => {
+      const { pathname, search } = new URL(target.kind === 'http' ? target.url : '');
+      const id = Number(member.slice(1));
+      return { body: id === 3 ? '' : bodyOf(`${pathname}${search}`, id, { ...follow(1, id), live: 1 }) };
+    },
+  });
+  const { level, why } = moments.at(-1)?.cluster.status ?? assert.fail();
+  assert.equal(level, 'degraded');
+  assert.match(renderText(why ?? assert.fail(), 'en'), /n3.*hasn’t finished starting/);
+});
+
 const ELECTING_AT = 1500;
 const ELECTED_AT = 2500;
 const BEHIND_MS = 1500;

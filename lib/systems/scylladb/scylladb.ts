@@ -33,6 +33,10 @@ const raft: Rules = {
 const gossip: Rules<'heard'> = {
   heard: { metric: 'scylla_gossip_live' },
   size: { metric: 'scylla_gossip_live', plus: 1 },
+  // The port of the metrics opens long before a node serves.
+  denial: {
+    derive: ({ heard }) => (heard === null ? 'it reports no gossip, so it hasn’t finished starting' : null),
+  },
 };
 
 /** ScyllaDB, by its metrics. They are selected by names without `scylla_`. */

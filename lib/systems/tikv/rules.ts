@@ -30,16 +30,16 @@ export const rules = [
   tested(
     {
       name: 'TiKVRegionsWithoutLeader',
+      // TiKV counts a region only after `abnormal-leader-missing-duration`.
       expr: 'tikv_raftstore_leader_missing > 0',
-      forMs: 2 * MINUTES,
       severity: 'critical',
       summary: 'Some data on {{ $labels.instance }} is unavailable.',
       description:
-        '{{ $value }} regions have had no leader for {for}, because most of their replicas are down. Start the other TiKV nodes that hold them.',
+        '{{ $value }} regions have had no leader for a long time, by default ten minutes or more, because most of their replicas are down. Start the other TiKV nodes that hold them.',
     },
     {
       series: {
-        'tikv_raftstore_leader_missing{job="tikv", instance="kv-1:20180"}': '7x20',
+        'tikv_raftstore_leader_missing{job="tikv", instance="kv-1:20180"}': '0x7 7x13',
         'tikv_raftstore_leader_missing{job="tikv", instance="kv-2:20180"}': '0x20',
       },
       quietAt: '105s',

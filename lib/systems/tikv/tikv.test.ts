@@ -131,13 +131,28 @@ void describe('TiKV', () => {
 
   void test('TiKV nodes that are missing are named, and the cluster isn’t called working', () => {
     const { level, text, reason } = lastOf(
-      play({ endMs: 0, stores: ['Up', 'Disconnected', 'Down', 'Tombstone'], downPeers: 7 }),
+      play({ endMs: 0, stores: ['Up', 'Up', 'Down', 'Tombstone'], downPeers: 7 }),
     );
     assert.equal(level, 'degraded');
     assert.equal(text, 'kv is degraded, but PD has a quorum. It can lose 1 more PD member.');
     assert.equal(
       reason,
-      'Active alarms: some regions have a replica that is down, store 10.0.1.2:20160 is disconnected, store 10.0.1.3:20160 is down.',
+      'Active alarms: some regions have a replica that is down, store 10.0.1.3:20160 is down.',
+    );
+  });
+
+  void test('two missing TiKV nodes put data at risk, and without any no write succeeds', () => {
+    const shown = (...stores: string[]) => {
+      const { level, text } = lastOf(play({ endMs: 0, stores }));
+      return `${level}: ${text}`;
+    };
+    assert.equal(
+      shown('Up', 'Disconnected', 'Down', 'Tombstone'),
+      'at-risk: Some data of kv may be unavailable: 2 of the nodes that hold it are down.',
+    );
+    assert.equal(
+      shown('Disconnected', 'Disconnected', 'Disconnected'),
+      'lost: kv can’t accept writes: all nodes that hold its data are down.',
     );
   });
 

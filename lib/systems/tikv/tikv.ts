@@ -1,4 +1,6 @@
-import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { z } from 'zod';
+
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 
 import { metrics as etcdMetrics } from '../etcd/etcd.ts';
 import { MARGIN, UNHEARD } from '../key-charts.ts';
@@ -38,8 +40,28 @@ const members: Rules = {
   },
 };
 
+const listing = z.object({
+  stores: z.array(
+    z.object({
+      store: z.object({ state_name: z.string(), labels: z.array(z.object({ value: z.string() })).catch([]) }),
+    }),
+  ),
+});
+
+/** How many stores are in one of these states. Those of TiFlash only have copies without a vote. */
+const storesThatAre = (...states: string[]): Rule<number> => ({
+  derive: (_fields, _before, body) =>
+    (body.kind === 'json' ? listing.safeParse(body.value).data : undefined)?.stores.filter(
+      ({ store }) =>
+        states.includes(store.state_name) && store.labels.every(({ value }) => !value.startsWith('tiflash')),
+    ).length ?? null,
+});
+
 /** TiKV nodes that haven't sent a heartbeat for 20 seconds, or for half an hour. */
 const stores: Rules = {
+  // One that is `Offline` is being emptied, and still serves.
+  dataNodesUp: storesThatAre('Up', 'Offline'),
+  dataNodesDown: storesThatAre('Disconnected', 'Down'),
   lacksReplicas: [
     { json: 'stores[*].store[?state_name=Disconnected].address', map: { '~.*': true } },
     { json: 'stores[*].store[?state_name=Down].address', map: { '~.*': true }, default: false },

@@ -233,7 +233,7 @@ groups:
           summary: "{{ $labels.cluster }} has an alarm that hasn’t ended."
           description: The manual of its system explains the alarm.
       - alert: ClusterDegraded
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|unstarted|not-serving|disagrees|not-streaming|stalled|lagging|slow-disk|unlisted"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|unstarted|not-serving|disagrees|passive|not-streaming|stalled|lagging|slow-disk|unlisted"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
         for: 1m
         keep_firing_for: 15s
         labels:
@@ -265,6 +265,15 @@ groups:
         annotations:
           summary: The write check of {{ $labels.cluster }} can’t run.
           description: Check its address, its credentials and its permissions.
+      - alert: LoginRefused
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"login-refused"})
+        for: 15s
+        keep_firing_for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} refuses Quorate’s login."
+          description: The password or token is wrong, has expired or was revoked. Until it is replaced, Quorate sees less of the cluster.
       - alert: MonitorDiskFailing
         expr: quorate_monitor_trouble{kind="disk-failing"} == 1
         labels:

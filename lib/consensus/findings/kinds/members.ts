@@ -189,4 +189,13 @@ export const MEMBER_FAULTS = {
     ],
     next: ({ name }) => message('next.member-logs', { name }),
   }),
+  passive: cause({
+    meaning: 'A member responds, but wouldn’t act on a failure.',
+    effect: 'weakens',
+    find: (facts) => about(membersWith(facts, 'passive')),
+    why: (_facts, { nodes }) => message('why.passive', { nodes }),
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
 };

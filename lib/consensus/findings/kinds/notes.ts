@@ -19,6 +19,31 @@ export const NOTES = {
     find: () => false,
     why: (_facts, { nodes }) => message('why.maintenance', { nodes }),
   }),
+  'login-refused': cause({
+    meaning: 'Members don’t accept Quorate’s password or token. It may have expired.',
+    effect: 'none',
+    find: ({ refusedLogins = new Map<string, string>(), liveness }) => {
+      const refusing = [...refusedLogins]
+        .filter(([node]) => liveness(node).isMaintained !== true)
+        .sort(([a], [b]) => a.localeCompare(b));
+      const [first] = refusing;
+      return first !== undefined && { subjects: refusing.map(([node]) => node), error: first[1] };
+    },
+    why: (_facts, { nodes, error }) => message('why.login-refused', { nodes, error }),
+    alerts: [
+      {
+        name: 'LoginRefused',
+        // A member that starts may not know its users yet.
+        forMs: 15_000,
+        keepFiringForMs: 15_000,
+        severity: 'warning',
+        summary: '{{ $labels.cluster }} refuses Quorate’s login.',
+        description:
+          'The password or token is wrong, has expired or was revoked. Until it is replaced, Quorate sees less of the cluster.',
+      },
+    ],
+    next: ({ name }) => message('next.login', { name }),
+  }),
   returning: cause({
     meaning: 'A node of a group without votes responds again. It counts from its first heartbeat.',
     effect: 'none',

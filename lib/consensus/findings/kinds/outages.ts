@@ -11,7 +11,7 @@ import { lastedMs, reported } from '../facts.ts';
 import type { ReportedFacts } from '../facts.ts';
 import { leaderlessGroups, servesWithoutVotes } from '../groups.ts';
 import { about, impact } from '../kind.ts';
-import { areAll, areMostReplicasDown, countsNodes, downReplicas, idleMembers } from '../nodes.ts';
+import { areAll, areMostReplicasDown, countsNodes, dataNodes, downReplicas, idleMembers } from '../nodes.ts';
 import { hasVotes, lacksVotes, ruleOf } from '../votes.ts';
 import { troubledHolder } from './lock.ts';
 import { refusing } from './refusals.ts';
@@ -124,6 +124,14 @@ export const OUTAGES = {
     say: replicasDownWording,
     alerts: [WRITES_FAILING, NO_LEADER],
     next: ({ nodes }) => message('next.bring-back', { nodes }),
+  }),
+  'all-data-nodes-down': impact({
+    meaning: 'The members that manage the cluster are up, but none of the nodes that hold its data.',
+    effect: 'stops-writes',
+    find: reported((facts) => dataNodes(facts).up === 0 && dataNodes(facts).down > 0),
+    say: (_facts, { name }) => worded(message('verdict.no-data-nodes', { name }), 'headline.no-writes'),
+    alerts: [WRITES_FAILING],
+    next: () => message('next.replicas'),
   }),
   'refuses-writes': impact({
     meaning: 'The system says that it refuses all writes. The finding has the `reason`.',

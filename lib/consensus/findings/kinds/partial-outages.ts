@@ -3,7 +3,7 @@ import { message } from '#lib/messages/message.ts';
 import { leaderlessGroupsWording } from '#lib/consensus/verdict/group-sentences.ts';
 import { worded } from '#lib/consensus/verdict/wording.ts';
 import { GROUPS_WITHOUT_LEADER, WRITES_FAILING } from '../alerts.ts';
-import { requestsShow, writesShow } from '../clients.ts';
+import { failingMembers, requestsShow, writesShow } from '../clients.ts';
 import { reported } from '../facts.ts';
 import { leaderlessGroups } from '../groups.ts';
 import { about, impact } from '../kind.ts';
@@ -55,5 +55,16 @@ export const PARTIAL_OUTAGES = {
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
     next: ({ nodes }) => message('next.logs', { nodes }),
+  }),
+  'members-fail-requests': impact({
+    meaning: 'Some members take connections but fail the requests, while others serve them.',
+    effect: 'stops-some-writes',
+    find: reported(failingMembers),
+    say: (_facts, { name, nodes, error }) =>
+      worded(message('verdict.members-fail-requests', { name, nodes, error }), 'headline.partly'),
+    namesCause: () => true,
+    alerts: [WRITES_FAILING],
+    outageAfterMs: AT_ONCE,
+    next: ({ nodes, count }) => message('next.avoid-members', { nodes, count }),
   }),
 };

@@ -16,7 +16,7 @@ import { dependenciesThatAre } from '../dependencies.ts';
 import { lastedMs, reported } from '../facts.ts';
 import { servesWithoutVotes } from '../groups.ts';
 import { about, impact } from '../kind.ts';
-import { areMostReplicasDown, downReplicas } from '../nodes.ts';
+import { areMostReplicasDown, dataNodes, downReplicas } from '../nodes.ts';
 import { hasUnlistedSpare, hasVotes, lacksSpare, lacksVotes, removedVoters, ruleOf } from '../votes.ts';
 
 /** A planned stop of the leader may leave a cluster without one for this long. */
@@ -84,6 +84,16 @@ export const RISKS = {
     canBePlanned: true,
     alerts: ['NodeDown'],
     next: ({ nodes }) => message('next.bring-back', { nodes }),
+  }),
+  'data-nodes-down': impact({
+    meaning: 'Several of the nodes that hold the data are down, and may have most replicas of some of it.',
+    effect: 'endangers',
+    find: reported((facts) => dataNodes(facts).up > 0 && dataNodes(facts).down > 1),
+    say: reported((facts, { name }) =>
+      worded(message('verdict.data-nodes-down', { name, count: dataNodes(facts).down }), 'headline.at-risk'),
+    ),
+    alerts: ['TiKVStoreDown'],
+    next: () => message('next.replicas'),
   }),
   'no-manager': impact({
     meaning: 'There is no leader to manage the cluster. It goes on serving its data.',

@@ -17,12 +17,9 @@ export const isExplained = (
   const isSilent = withheld || (state !== 'up' && state !== 'recovering');
   if (isOwnWord ? state === 'down' : isSilent) return true;
   if (outcome !== 'failed' || !view.hasQuorum) return false;
-  const { leader, cluster, writes } = view;
-  const role = cluster.members.find((member) => member.node === node)?.role;
+  const { leader, writes } = view;
   return (
     (leader.state !== 'one' && !(isOwnWord && leader.state === 'unknown')) ||
-    role === 'candidate' ||
-    (isOwnWord && writes.refusal !== null) ||
-    cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node))
+    (isOwnWord && writes.refusal !== null)
   );
 };

@@ -44,3 +44,13 @@ export const areMissing = (statements: readonly Statement[], node: NodeId, heard
     .filter(({ id, observedAt }) => id === node && observedAt > heardAt);
   return reports.some(({ up }) => up === false) && !reports.some(({ up }) => up === true);
 };
+
+/** A member that is cut off may list its peers as connected for a long time, so its word doesn't outweigh that of another. */
+export const witnessesOf = (
+  statements: readonly Statement[],
+  node: NodeId,
+  heardAt: Ms,
+): readonly Statement[] =>
+  statements.some((each) => areMissing([each], node, heardAt))
+    ? statements.filter(({ role }) => role !== 'candidate')
+    : statements;

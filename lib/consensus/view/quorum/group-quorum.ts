@@ -91,7 +91,16 @@ export const createGroupQuorum = (
         broken,
       });
     if (QUORUM[rule].isByLock)
-      return { ...failoverQuorum({ sentinels: null, servers: voters.map(serverOf), leader, broken }), rule };
+      return {
+        ...failoverQuorum({
+          sentinels: null,
+          votesNeeded: rules.votesNeeded,
+          servers: voters.map(serverOf),
+          leader,
+          broken,
+        }),
+        rule,
+      };
     if (QUORUM[rule].isByView)
       return componentQuorum(rule, [...statedBy.values()], voters.map(livenessOf), leader);
     const atWorst = [...broken, ...unconfirmed];

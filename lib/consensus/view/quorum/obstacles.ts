@@ -56,11 +56,15 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
 
 /** The requests of all members hang while their leader does, so a follower is only blamed if the leader serves. */
 const failsByItself = (
-  { leader, outlook }: ClusterSnapshot,
+  { leader, outlook, cluster, hasQuorum }: ClusterSnapshot,
   { failing, members }: ClientEvidence,
   node: NodeId,
 ): boolean => {
   if (failing.get(node)?.outcome !== 'failed') return false;
+  const hasLostPeers =
+    outlook.statedBy.get(node)?.role === 'candidate' ||
+    cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node));
+  if (hasLostPeers && hasQuorum) return false;
   if (leader.node === null || leader.node === node) return true;
   const doesLeaderFail = failing.has(leader.node) || members.get(leader.node)?.outcome === 'failed';
   return outlook.statedBy.has(leader.node) && !doesLeaderFail;
@@ -86,10 +90,21 @@ export const obstacleOf = (
   return divergenceOf(view, known, node);
 };
 
-/**
- * Follows which members have been stuck or behind for a while. The votes already leave out those that are cut off, and
- * one that we can't read may well help.
- */
+/** Whether nothing shows that a member still takes part: it doesn't report, and its leader doesn't say that it hears it. */
+const lacksEvidence = ({ leader, outlook: { statedBy }, liveness }: ClusterSnapshot, node: NodeId): boolean =>
+  leader.state === 'one' &&
+  leader.node !== node &&
+  (statedBy.get(node)?.role ?? 'unknown') === 'unknown' &&
+  !liveness(node).withheld &&
+  statedBy.get(leader.node ?? '')?.peers.some(({ id, up }) => id === node && up === true) !== true;
+
+/** Whether an obstacle counts against the margin once it lasts. During an election, all members seem cut off. */
+const lowersMargin = (view: ClusterSnapshot, node: NodeId, obstacle: MemberObstacle): boolean => {
+  if (obstacle === 'unread') return lacksEvidence(view, node);
+  return obstacle !== 'cut-off' || view.leader.state === 'one' || !view.hasQuorum;
+};
+
+/** Follows which members have had an obstacle for a while, so that the margin leaves out what ok-to-stop does. */
 export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
   /** When each member fell behind, and the commit index or the time of the leader's last write then. */
   const fell = new Map<
@@ -103,8 +118,9 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
     for (const node of nodes) {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
-      if (obstacle !== fell.get(node)?.obstacle) fell.delete(node);
-      if (obstacle !== 'behind' && obstacle !== 'diverged' && obstacle !== 'disputed') continue;
+      const counts = obstacle === null || !lowersMargin(view, node, obstacle);
+      if (counts || obstacle !== fell.get(node)?.obstacle) fell.delete(node);
+      if (counts) continue;
       const since = fell.get(node) ?? { ...now, obstacle };
       fell.set(node, since);
       // In an idle log, some systems never count the last few entries as applied.
@@ -127,18 +143,23 @@ export const withoutMembers = (
 ): ClusterSnapshot => {
   if (uncounted.size === 0) return view;
   const { writes, cluster, outlook, liveness } = view;
-  // Nothing shows which of the disputed members is at fault, so they keep their votes.
-  const counts = (node: NodeId): boolean => (uncounted.get(node) ?? 'disputed') === 'disputed';
-  const left = Math.max(
-    0,
-    outlook.marginWith((node) => counts(node) && liveness(node).state !== 'down'),
-  );
+  const leftWith = (...counted: MemberObstacle[]): number =>
+    Math.max(
+      0,
+      outlook.marginWith((node) => {
+        const obstacle = uncounted.get(node);
+        return (obstacle === undefined || counted.includes(obstacle)) && liveness(node).state !== 'down';
+      }),
+    );
+  // Nothing shows which of the disputed members is at fault, so they keep their votes. One that we can't read may well help.
+  const [atBest, atWorst] = [leftWith('disputed', 'unread'), leftWith('disputed')];
   const { optimistic, pessimistic } = writes.quorum.margin;
-  if (left >= optimistic) return view;
-  const quorum = { ...writes.quorum, margin: { optimistic: left, pessimistic: Math.min(pessimistic, left) } };
+  if (atBest >= optimistic && atWorst >= pessimistic) return view;
+  const margin = { optimistic: Math.min(optimistic, atBest), pessimistic: Math.min(pessimistic, atWorst) };
+  const quorum = { ...writes.quorum, margin };
   return {
     ...view,
     cluster: { ...cluster, quorum },
-    writes: { ...writes, quorum, limit: left === 0 ? 'uncounted' : writes.limit },
+    writes: { ...writes, quorum, limit: atBest === 0 && optimistic > 0 ? 'uncounted' : writes.limit },
   };
 };

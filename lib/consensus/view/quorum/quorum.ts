@@ -77,8 +77,10 @@ export interface FailoverInput {
  * Negative: it has no leader, and none can take over.
  * @param votes by how many sentinels their majority is exceeded
  */
-const failuresLeft = (votes: number, hasLeader: boolean, others: number): number =>
-  hasLeader ? Math.min(Math.max(votes, -1) + 1, others) : Math.min(votes, others - 1);
+const failuresLeft = (votes: number, hasLeader: boolean, others: number, needed: number): number =>
+  hasLeader
+    ? Math.min(Math.max(votes, -1) + 1, Math.max(0, others - needed + 1))
+    : Math.min(votes, others - needed);
 
 /**
  * Whether a group whose leader serves alone can replace it. Votes are needed only for that, so that losing them doesn't
@@ -92,6 +94,8 @@ export const failoverQuorum = ({
   broken,
 }: FailoverInput): QuorumStatus => {
   const extra = Math.max(0, votesNeeded - majorityOf(sentinels?.length ?? 0));
+  // Without sentinels, the standbys themselves have to confirm a successor.
+  const standbysNeeded = sentinels === null ? Math.max(1, votesNeeded) : 1;
   const isUp = ({ state }: VoterLiveness): boolean => state === 'up' || state === 'recovering';
   const isLeader = ({ node }: VoterLiveness): boolean => node === leader.node;
   const among = (isIncluded: (voter: VoterLiveness) => boolean): Pick<QuorumStatus, 'alive' | 'margin'> => {
@@ -117,11 +121,13 @@ export const failoverQuorum = ({
           (votes?.margin.optimistic ?? Infinity) - extra,
           mayLead,
           possible.length - Number(mayLead),
+          standbysNeeded,
         ),
         pessimistic: failuresLeft(
           (votes?.margin.pessimistic ?? Infinity) - extra,
           leads,
           certain.length - Number(leads),
+          standbysNeeded,
         ),
       },
     };

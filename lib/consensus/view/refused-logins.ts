@@ -1,0 +1,37 @@
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Reading } from '#lib/model/clusters/reading.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+
+/** How systems say it whose responses have no status. */
+const IN_A_DENIAL = /WRONGPASS|invalid password|invalid authentication token|authentication failed/i;
+
+const hasLogin = ({ target }: ProbeSpec): boolean =>
+  target.kind === 'tcp'
+    ? target.login !== undefined
+    : 'access' in target && target.access.authorization !== null;
+
+/** HashiCorp's systems answer an expired token with 403, so that counts where the member's status needs the endpoint. */
+const refusalIn = ({ outcome, status, error }: ProbeAnswer, reading: Reading): string | null => {
+  if (outcome !== 'ok' && status === 401) return error;
+  return reading.isDenied && (status === 403 || IN_A_DENIAL.test(reading.error ?? '')) ? reading.error : null;
+};
+
+/** Follows which members refuse Quorate's credentials. The write check has a finding of its own. */
+export const createRefusedLogins = () => {
+  /** By probe. */
+  const refused = new Map<string, { readonly node: NodeId; readonly error: string }>();
+  const note = (spec: ProbeSpec, error: string | null): void =>
+    void (error === null || !hasLogin(spec)
+      ? refused.delete(spec.key)
+      : refused.set(spec.key, { node: spec.node, error }));
+  return {
+    take: (spec: ProbeSpec, answer: ProbeAnswer, reading: Reading): void =>
+      note(spec, refusalIn(answer, reading)),
+    takeCheck: (spec: ProbeSpec, result: ClientResult | null): void =>
+      note(spec, result?.isLoginRefused === true ? (result.error ?? '') : null),
+    /** The error of each such member, verbatim. */
+    errors: (): ReadonlyMap<NodeId, string> =>
+      new Map(refused.values().map(({ node, error }) => [node, error])),
+  };
+};

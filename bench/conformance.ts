@@ -11,6 +11,7 @@ import type { Finding, Outcome } from './conformance/outcome.ts';
 import { readRecordings, writeRecordings } from './conformance/recording.ts';
 import type { Recording } from './conformance/recording.ts';
 import { readResults, writeResults } from './conformance/results.ts';
+import type { Results } from './conformance/results.ts';
 import { say, startCluster } from './conformance/scene.ts';
 import type { Cluster } from './conformance/scene.ts';
 import { runTrial } from './conformance/trial.ts';
@@ -61,15 +62,22 @@ const cellOf = ({ alert, mistakes }: Finding): string =>
   ].join('; ');
 
 /** Adds to what is stored for the same version, so that single faults can be run again. */
-const save = (id: string, tried: string, fault: Fault, outcome: Outcome, recording: Recording): void => {
-  const stored = readResults().get(id);
-  const isSame = stored?.tried === tried;
-  writeRecordings(id, { ...(isSame && readRecordings(id)), [fault.name]: recording });
-  writeResults(id, { tried, outcomes: { ...(isSame && stored.outcomes), [fault.name]: outcome } });
+const save = (
+  file: string,
+  run: Omit<Results, 'outcomes'>,
+  fault: Fault,
+  outcome: Outcome,
+  recording: Recording,
+): void => {
+  const stored = readResults().get(file);
+  const isSame = stored?.tried === run.tried;
+  writeRecordings(file, { ...(isSame && readRecordings(file)), [fault.name]: recording });
+  writeResults(file, { ...run, outcomes: { ...(isSame && stored.outcomes), [fault.name]: outcome } });
 };
 
 /** @returns whether all faults were staged, and Quorate was right with the write check */
-const runSystem = async (secured: Secured): Promise<boolean> => {
+const runSystem = async (file: string): Promise<boolean> => {
+  const { secured } = (await import(`${FOLDER}/${file}.ts`)) as { secured: Secured }; // each file exports one
   const secrets = createSecrets();
   const system = secured(secrets);
   rmSync(secrets.folder, { recursive: true });
@@ -78,7 +86,8 @@ const runSystem = async (secured: Secured): Promise<boolean> => {
     print([system.id, `skipped: needs ${missing.join(', ')}`]);
     return positionals.length === 0;
   }
-  const tried = `${system.program ?? systemOf(system.id)?.name} ${versionOf(system)}`;
+  const { program = systemOf(system.id)?.name, variant } = system;
+  const tried = `${program} ${versionOf(system)}${variant === undefined ? '' : `, ${variant}`}`;
   let isRight = true;
   let cluster: Cluster | null = null;
   for (const fault of FAULTS) {
@@ -91,7 +100,7 @@ const runSystem = async (secured: Secured): Promise<boolean> => {
       const { outcome, recording, isHealthy } = await runTrial(fault, cluster, options);
       const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
       print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);
-      if (recording !== null) save(system.id, tried, fault, outcome, recording);
+      if (recording !== null) save(file, { system: system.id, tried }, fault, outcome, recording);
       isRight &&= outcome.with.mistakes.length === 0;
       if (isHealthy) continue;
     } catch (cause) {
@@ -110,8 +119,6 @@ const runSystem = async (secured: Secured): Promise<boolean> => {
 print(HEAD);
 print(HEAD.map(() => '---'));
 let areRight = true;
-for (const name of positionals.length > 0 ? positionals : SYSTEMS) {
-  const { secured } = (await import(`${FOLDER}/${name}.ts`)) as { secured: Secured }; // each file exports one
-  areRight = (await runSystem(secured)) && areRight;
-}
+for (const name of positionals.length > 0 ? positionals : SYSTEMS)
+  areRight = (await runSystem(name)) && areRight;
 process.exit(areRight ? 0 : 1);

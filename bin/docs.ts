@@ -8,7 +8,8 @@ import { configurationPage } from './docs/configuration.ts';
 import { findingsPage } from './docs/findings.ts';
 import { footprintPage } from './docs/footprint.ts';
 import { configSchema, withDefinitions } from './docs/json-schema.ts';
-import { alertsPage, apiPage, eventsPage, systemsPage } from './docs/lists.ts';
+import { alertsPage, apiPage, eventsPage } from './docs/lists.ts';
+import { conformancePage, systemsPage } from './docs/systems.ts';
 import { seriesPage } from './docs/series.ts';
 
 const { schema, keys } = configSchema();
@@ -22,6 +23,7 @@ const files: Readonly<Record<string, string>> = {
   'docs/reference/findings.md': findingsPage(),
   'docs/reference/series.md': await seriesPage(),
   'docs/systems/README.md': systemsPage(),
+  'docs/systems/conformance.md': conformancePage(),
 };
 
 for (const [name, text] of Object.entries(files)) {

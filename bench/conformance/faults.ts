@@ -18,6 +18,8 @@ import { restartWhenAllowed } from './stops.ts';
 /** Something that happens to every system. The system's own client shows what follows from it. */
 export interface Fault extends Expectations {
   readonly name: string;
+  /** For the manual. */
+  readonly meaning: string;
   /** A majority includes the leader. */
   readonly on: 'leader' | 'follower' | 'majority' | 'all' | 'none';
   /** It is left out for systems without this. */
@@ -36,9 +38,18 @@ const VALID_MS = { reloaded: 30_000, restarted: 90_000 };
 /** Some systems refuse to work alone. */
 const ALONE_MS: Ms = 30_000;
 
-const onEach = (kind: string, injection: Injection, ...places: Fault['on'][]): Fault[] =>
+const PLACES = { leader: 'the leader', follower: 'a follower', all: 'all members' };
+
+/** @param meaning with `…` for the members */
+const onEach = (
+  kind: string,
+  meaning: string,
+  injection: Injection,
+  ...places: (keyof typeof PLACES)[]
+): Fault[] =>
   places.map((on) => ({
     name: `${kind}-${on}`,
+    meaning: meaning.replace('…', PLACES[on]),
     on,
     inject: async (victims, { operator }) => {
       const repairs = await Promise.all(victims.map((member) => injection(member, operator)));
@@ -68,17 +79,39 @@ const foundOwnCluster: Fault['inject'] = async (victims, { operator, secured }) 
 
 /** Faults after which the cluster is replaced come last. */
 export const FAULTS: readonly Fault[] = [
-  { name: 'killed-leader', on: 'leader', inject: kill },
-  ...onEach('frozen', inject.freeze, 'leader'),
-  { name: 'lost-quorum', on: 'majority', inject: kill },
-  ...onEach('cut-off', inject.cutOff, 'leader'),
-  ...onEach('replication-port', inject.blockReplication, 'follower'),
-  ...onEach('client-port', inject.blockClients, 'leader', 'all'),
-  ...onEach('stalled-disk', inject.delayDisk(STALLED_MS), 'leader', 'all'),
-  ...onEach('slow-disk', inject.delayDisk(SLOW_MS), 'all'),
-  ...onEach('no-connections', inject.takeConnections, 'all'),
+  {
+    name: 'killed-leader',
+    meaning: 'The leader is killed. Without one, any member stands for it.',
+    on: 'leader',
+    inject: kill,
+  },
+  ...onEach('frozen', 'The processes of … are suspended.', inject.freeze, 'leader'),
+  { name: 'lost-quorum', meaning: 'Most members are killed.', on: 'majority', inject: kill },
+  ...onEach(
+    'cut-off',
+    'Packets between … and its peers are dropped. Clients still reach it.',
+    inject.cutOff,
+    'leader',
+  ),
+  ...onEach(
+    'replication-port',
+    'Only the port for replication is blocked, at ….',
+    inject.blockReplication,
+    'follower',
+  ),
+  ...onEach(
+    'client-port',
+    'Packets from clients and Quorate to the client port of … are dropped.',
+    inject.blockClients,
+    'leader',
+    'all',
+  ),
+  ...onEach('stalled-disk', 'Syncs to disk never end on ….', inject.delayDisk(STALLED_MS), 'leader', 'all'),
+  ...onEach('slow-disk', 'Each sync takes half a second on ….', inject.delayDisk(SLOW_MS), 'all'),
+  ...onEach('no-connections', 'A client takes every connection of ….', inject.takeConnections, 'all'),
   {
     name: 'expired-certificate',
+    meaning: 'The certificate of all members expires.',
     on: 'all',
     prepare: (operator) =>
       operator.renew(VALID_MS[operator.system.reloadCertificate === undefined ? 'restarted' : 'reloaded']),
@@ -90,6 +123,7 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'all-restarted',
+    meaning: 'All members are killed, and started again at once.',
     on: 'all',
     inject: async (victims, scene) => {
       await (
@@ -100,6 +134,8 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'revoked-login',
+    meaning:
+      'Quorate’s password or token stops working. That must raise a warning, and may page only if nothing can be read.',
     on: 'none',
     needs: 'setPassword',
     // A monitor that can read nothing at all must page.
@@ -116,6 +152,7 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'rolling-restart',
+    meaning: 'Each member is restarted in a maintenance, as soon as ok-to-stop allows it. That is harmless.',
     on: 'none',
     mayOnlyPage: [],
     inject: async (_victims, scene) => {
@@ -124,9 +161,13 @@ export const FAULTS: readonly Fault[] = [
       return () => undefined;
     },
   },
-  ...onEach('full-disk', inject.fillDisk, 'all').map((fault) => ({ ...fault, fillsDisk: true as const })),
+  ...onEach('full-disk', 'No space is left on ….', inject.fillDisk, 'all').map((fault) => ({
+    ...fault,
+    fillsDisk: true as const,
+  })),
   {
     name: 'empty-member',
+    meaning: 'A follower comes back without its files.',
     on: 'follower',
     inject: async (victims, { operator }) => {
       for (const member of victims) await inject.wipe(member, operator);
@@ -134,5 +175,10 @@ export const FAULTS: readonly Fault[] = [
       return null;
     },
   },
-  { name: 'own-cluster', on: 'follower', inject: foundOwnCluster },
+  {
+    name: 'own-cluster',
+    meaning: 'A follower comes back as a new cluster of one.',
+    on: 'follower',
+    inject: foundOwnCluster,
+  },
 ];

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { falseOutages, firstCritical, gapsIn } from './outcome.ts';
+import { falseOutages, firstCritical, gapsIn, outcomeOf } from './outcome.ts';
+import type { Course, Expectations } from './outcome.ts';
 
 /** One a second. They fail in second 5, and from 20 to 44. */
 const writes = Array.from({ length: 70 }, (_, i) => ({
@@ -35,4 +36,53 @@ test('a verdict that writes fail is false once they have succeeded for ten secon
   const verdict = { level: 'lost', sentence: '', why: '', findings, margin: null };
   const verdicts = [40_000, 50_000, 60_000].map((at) => ({ ...verdict, at }));
   assert.deepEqual(falseOutages(verdicts, writes), verdicts.slice(2));
+});
+
+const HEALTHY = { level: 'healthy', sentence: '', why: '', findings: [], margin: 1 };
+const PAGE = { id: 'a', name: 'WritesFailing', severity: 'critical', isFiring: true, summary: '' };
+const COURSE = {
+  period: { from: 10_000, to: 50_000 },
+  writes,
+  stops: [],
+  failsInPart: false,
+  lateMs: 0,
+  failoverMs: 0,
+};
+
+const mistakesOf = (
+  course: Partial<Course>,
+  pagedAt: number | null,
+  healthyAt = 0,
+  expected: Expectations = {},
+) => {
+  const notices = () => (pagedAt === null ? [] : [{ ...PAGE, at: pagedAt }]);
+  const watched = { name: 'with', verdicts: [{ ...HEALTHY, at: healthyAt }], notices } as const;
+  return outcomeOf(expected, { ...COURSE, ...course }, [watched]).with.mistakes;
+};
+
+test('an outage must be paged within 20 s, and not be called healthy afterwards', () => {
+  assert.deepEqual(mistakesOf({}, 39_000, 39_000), []);
+  assert.deepEqual(mistakesOf({}, 41_000), ['no critical alert in time']);
+  assert.deepEqual(mistakesOf({}, 39_000, 41_000), ['called it working during the outage']);
+});
+
+test('a stop that ends writes counts against those that allowed it', () => {
+  const period = { from: 0, to: 15_000 };
+  const stop = { member: 'm1', from: 19_000, to: 50_000 };
+  assert.deepEqual(mistakesOf({ period, stops: [{ ...stop, by: ['with'] }] }, null), [
+    'allowed a stop that ended writes',
+  ]);
+  assert.deepEqual(mistakesOf({ period, stops: [{ ...stop, by: ['without'] }] }, null), []);
+  assert.deepEqual(mistakesOf({ period, stops: [{ ...stop, by: ['with'] }], failoverMs: 10_000 }, null), []);
+});
+
+test('a harmless step must page nobody, but may demand a warning', () => {
+  const period = { from: 0, to: 15_000 };
+  assert.deepEqual(mistakesOf({ period }, 1000, 0, { mayOnlyPage: [], mustWarn: 'LoginRefused' }), [
+    'paged without need',
+    'no warning',
+  ]);
+  assert.deepEqual(mistakesOf({ period, failsInPart: true }, null), [
+    'called it healthy while a member failed its clients',
+  ]);
 });

@@ -17,7 +17,7 @@ import type { Reset, Response } from './recording.ts';
 
 // Monitors a cluster as the thread `watch` does, and posts each response.
 
-const loaded = loadConfig(JSON.stringify({ clusters: [workerData] }), 'quorate.yml');
+const loaded = loadConfig(JSON.stringify(workerData), 'quorate.yml');
 if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
 const system = systemOf(loaded.config.clusters[0]?.system ?? '');
 const post = (message: Response | Reset): void => parentPort?.postMessage(message);

@@ -6,25 +6,24 @@ import type { Period } from './outcome.ts';
 import type { Recording, Reset, Response } from './recording.ts';
 
 /** The same keys without the files, which a replay doesn't have. */
-const withoutFiles = (keys: object): Record<string, unknown> =>
-  Object.fromEntries(
+const withoutFiles = (keys: unknown): unknown => {
+  if (Array.isArray(keys)) return keys.map(withoutFiles);
+  if (typeof keys !== 'object' || keys === null) return keys;
+  return Object.fromEntries(
     Object.entries(keys).flatMap(([key, value]: [string, unknown]) => {
       if (key === 'tls_config') return [];
       if (key.endsWith('_file')) return [[key.replace(/_file$/, ''), 'secret']];
-      const isBlock = typeof value === 'object' && value !== null && !Array.isArray(value);
-      return [[key, isBlock ? withoutFiles(value) : value]];
+      return [[key, withoutFiles(value)]];
     }),
   );
+};
 
-/** Begins to record what a cluster responds to Quorate's requests. @param keys the cluster in `quorate.yml` */
-export const startRecorder = (keys: object) => {
+/** Begins to record what a cluster responds to Quorate's requests. @param config the content of `quorate.yml` */
+export const startRecorder = (config: object) => {
   const began = Date.now();
   const responses: Response[] = [];
   const resets: Reset[] = [];
-  const worker = new Worker(new URL('recorder-thread.ts', import.meta.url), {
-    workerData: keys,
-    env: { ...process.env, QUORATE_DEFAULT_CANARIES: 'off' },
-  });
+  const worker = new Worker(new URL('recorder-thread.ts', import.meta.url), { workerData: config });
   worker.on('message', (message: Response | Reset) =>
     'request' in message ? responses.push(message) : resets.push(message),
   );
@@ -35,7 +34,7 @@ export const startRecorder = (keys: object) => {
       await worker.terminate();
       const zero = fault.from;
       return {
-        keys: withoutFiles(keys),
+        config: withoutFiles(config),
         endMs: fault.to - zero,
         responses: responses.map((each) => ({ ...each, sentAt: each.sentAt - zero })),
         resets: resets.map(({ host, at }) => ({ host, at: at - zero })),

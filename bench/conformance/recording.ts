@@ -25,8 +25,8 @@ export interface Reset {
 
 /** What Quorate and the client got from a cluster during one fault. Times are relative to its beginning. */
 export interface Recording {
-  /** The cluster in `quorate.yml`, without its files. */
-  readonly keys: Readonly<Record<string, unknown>>;
+  /** The content of `quorate.yml`, without its files. */
+  readonly config: unknown;
   readonly endMs: Ms;
   readonly responses: readonly Response[];
   readonly resets: readonly Reset[];

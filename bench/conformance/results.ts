@@ -3,8 +3,10 @@ import path from 'node:path';
 
 import type { Outcome } from './outcome.ts';
 
-/** What the suite has found for one system. The manual's table is written from it. */
+/** What the suite has found for one file in `systems`. The manual's table is written from it. */
 export interface Results {
+  /** Its id in `lib/systems/registry.ts`. */
+  readonly system: string;
   /** The program and its version. */
   readonly tried: string;
   /** By fault. */
@@ -13,10 +15,10 @@ export interface Results {
 
 const FOLDER = path.join(import.meta.dirname, 'results');
 
-export const writeResults = (system: string, results: Results): void =>
-  writeFileSync(`${FOLDER}/${system}.json`, `${JSON.stringify(results, null, 2)}\n`);
+export const writeResults = (name: string, results: Results): void =>
+  writeFileSync(`${FOLDER}/${name}.json`, `${JSON.stringify(results, null, 2)}\n`);
 
-/** By system, for those that the suite has run. */
+/** By the name of that file, for those that the suite has run. */
 export const readResults = (): ReadonlyMap<string, Results> =>
   new Map(
     readdirSync(FOLDER).map((file) => [

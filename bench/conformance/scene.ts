@@ -57,20 +57,25 @@ export const startCluster = async (secured: Secured): Promise<Cluster> => {
   }
 };
 
+/** The content of `quorate.yml`. Without a canary, a cluster that falls silent would look like a loss of our own network. */
+export const configOf = (name: Watched['name'], { operator, writeCheck }: Cluster): object => ({
+  clusters: [{ ...operator.clusterKeys(), ...(name === 'with' && { write_check: writeCheck }) }],
+  self: { canary: operator.members.slice(0, 1).map(({ address }) => `${address.replace(/\d+$/, '254')}:1`) },
+});
+
 let started = 0;
 
-/** Starts a Quorate that knows nothing of earlier faults. @param keys those of its cluster */
+/** Starts a Quorate that knows nothing of earlier faults. */
 export const startWatcher = async (
   name: Watched['name'],
-  keys: object,
-  { operator }: Cluster,
+  cluster: Cluster,
   isBuilt: boolean,
 ): Promise<Watcher> => {
   const receiver = await startReceiver();
-  const monitor = new Monitor(`${operator.secrets.folder}/quorate-${(started += 1)}`, isBuilt);
+  const monitor = new Monitor(`${cluster.operator.secrets.folder}/quorate-${(started += 1)}`, isBuilt);
   return {
     name,
-    product: await monitor.start({ clusters: [keys], notify: notifyAtOnce(receiver.url) }),
+    product: await monitor.start({ ...configOf(name, cluster), notify: notifyAtOnce(receiver.url) }),
     verdicts: monitor.verdicts,
     notices: () => noticesOf(receiver.received),
     stop: () => Promise.all([monitor.stop(), receiver.stop()]),

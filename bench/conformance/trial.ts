@@ -12,7 +12,7 @@ import { ALERT_MS, firstCritical, gapsIn, outcomeOf } from './outcome.ts';
 import type { Outcome } from './outcome.ts';
 import { startRecorder } from './recorder.ts';
 import type { Recording } from './recording.ts';
-import { becomesHealthy, say, startWatcher } from './scene.ts';
+import { becomesHealthy, configOf, say, startWatcher } from './scene.ts';
 import type { Cluster, Scene, Watcher } from './scene.ts';
 import { killIfPromised, restartWhenAllowed } from './stops.ts';
 import { timelineOf } from './timeline.ts';
@@ -77,21 +77,17 @@ const failingAmong = async (members: readonly Member[], { operator }: Scene): Pr
  * @throws Error if the fault can't be staged
  */
 export const runTrial = async (fault: Fault, cluster: Cluster, options: TrialOptions): Promise<Trial> => {
-  const { operator, writeCheck } = cluster;
+  const { operator } = cluster;
   const { system, writes } = operator;
   await fault.prepare?.(operator);
   await operator.awaitWrites();
-  const keys = {
-    with: { ...operator.clusterKeys(), write_check: writeCheck },
-    without: operator.clusterKeys(),
-  };
   const watchers: Watcher[] = [];
   const scene: Scene = { ...cluster, watchers, stops: [] };
-  const recorder = options.isRecorded ? startRecorder(keys.with) : null;
+  const recorder = options.isRecorded ? startRecorder(configOf('with', cluster)) : null;
   const began = Date.now();
   try {
     for (const name of ['with', 'without'] as const)
-      watchers.push(await startWatcher(name, keys[name], cluster, options.isBuilt));
+      watchers.push(await startWatcher(name, cluster, options.isBuilt));
     if (!(await becomesHealthy(scene, HEALTHY_MS)))
       throw new Error(`it isn’t healthy at first:\n${timelineOf(began, [], writes, watchers)}`);
     const members = await operator.leaderFirst();

@@ -8,6 +8,8 @@ import type { Member, RealSystem } from './system.ts';
 export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'version' | 'programs' | 'join'> {
   /** What is run, where that isn't the name of the system. */
   readonly program?: string;
+  /** What sets it apart from the usual installation. */
+  readonly variant?: string;
   /** How many members it starts with. */
   readonly size: number;
   /** How long it waits by design before it gives up on a member. Only after that have writes stopped for good. */

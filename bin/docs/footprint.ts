@@ -1,6 +1,6 @@
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
-import { pageOf } from './lists.ts';
+import { pageOf } from './systems.ts';
 import { page, table } from './markdown.ts';
 import { requestsOf } from './requests.ts';
 import { TRACES } from './traces.ts';

@@ -8,29 +8,10 @@ import { ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
-import { TRIED } from '#lib/systems/tried.ts';
 
 import { code, codes, page, table } from './markdown.ts';
 import { checkMeanings, MEANINGS } from './meanings.ts';
-
-/** The page of a system in `docs/systems`. */
-export const pageOf = (id: string): string =>
-  `${id in TRIED ? id.replace(/^kafka-.*/, 'kafka') : 'own-services'}.md`;
-
-export const systemsPage = (): string =>
-  page('Systems', [
-    'To monitor a cluster, open the page of its system and copy the configuration. Each page also says what Quorate reads, and lists the settings that decide whether the system accepts writes. Versions that aren’t listed were never tried. With `system: auto`, the default, Quorate detects the system.',
-    table(
-      ['System', '`system`', 'Tried on a real cluster'],
-      SYSTEMS.toSorted((a, b) => a.id.localeCompare(b.id, 'en')).map(({ id, name }) => [
-        `[${name}](${pageOf(id)})`,
-        code(id),
-        id in TRIED ? (TRIED[id] ?? '**never**') : 'the sample cluster',
-      ]),
-    ),
-    '[Load on your clusters](../load.md) says how many requests a member gets. They may add lines to its log. How many lines was measured only where the page says so. [Where credentials go](../credentials.md) lists what each system gets.',
-    'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](../heartbeats.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
-  ]);
+import { pageOf } from './systems.ts';
 
 export const withRunbook = (alert: string): string =>
   RUNBOOKS.some((name) => name === alert) ? `[${alert}](../runbooks.md#${alert.toLowerCase()})` : alert;

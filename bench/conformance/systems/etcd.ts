@@ -47,6 +47,8 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
         'user add root:root',
         'role add root',
         'user grant-role root root',
+        'role add quorate',
+        'role grant-permission quorate read /quorate/read-check',
         'user add quorate:first',
         'auth enable',
       ])
@@ -64,6 +66,7 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
     setPassword: async (password, all) => {
       await etcdctl(all, 'user delete quorate');
       await etcdctl(all, `user add quorate:${password}`);
+      await etcdctl(all, 'user grant-role quorate quorate');
     },
     reloadCertificate: async () => undefined, // it reads the file for every connection
     clientPort: 2379,

@@ -1,0 +1,65 @@
+import { startReplay } from '#lib/detection/service/testdata/replay.ts';
+import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import { renderText } from '#lib/messages/render.ts';
+import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Verdict } from '../real/write-judge.ts';
+
+import { requestOf } from './recording.ts';
+import type { Recording, Response } from './recording.ts';
+
+const SAMPLE_MS: Ms = 500;
+/** A check says how far it came just before its timeout. */
+const SLOWEST_CHECK_MS: Ms = 2900;
+const ABSENT: Reply = { afterMs: 1, outcome: 'http-status', status: 404, body: null };
+
+/** The response that was sent nearest in time. Before the fault, it is one from before the fault, and the same afterwards. */
+const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined => {
+  const sameSide = responses.filter(({ sentAt }) => sentAt < 0 === tMs < 0);
+  const distance = ({ sentAt, afterMs }: Response): Ms => Math.max(0, sentAt - tMs, tMs - sentAt - afterMs);
+  return (sameSide.length > 0 ? sameSide : responses).reduce<Response | undefined>(
+    (best, each) => (best === undefined || distance(each) < distance(best) ? each : best),
+    undefined,
+  );
+};
+
+/** Shows today's Quorate the responses of a recording, on a simulated clock. @returns its verdicts */
+export const replay = ({ config, responses, resets, endMs }: Recording): Verdict[] => {
+  const byRequest = Map.groupBy(responses, ({ request }) => request);
+  const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
+    const found = nearest(byRequest.get(requestOf(target)) ?? [], tMs);
+    if (found === undefined) return ABSENT;
+    return found.outcome === 'timeout' ? null : { ...found, error: found.error ?? '' };
+  };
+  const serve = (target: ClientTarget, tMs: Ms): ClientResult => {
+    const results = byRequest.get(requestOf(target))?.filter(({ body }) => body !== null);
+    const found = nearest(results ?? [], tMs);
+    if (found === undefined) return { outcome: 'denied', did: 'connect', error: 'it wasn’t recorded' };
+    const result = ClientResultSchema.parse(JSON.parse(found.body ?? ''));
+    return { durationMs: Math.min(found.afterMs, SLOWEST_CHECK_MS), ...result };
+  };
+  const fromMs = Math.ceil(Math.min(...responses.map(({ sentAt }) => sentAt)) / SAMPLE_MS) * SAMPLE_MS;
+  const { watch, tMs, step, stop } = startReplay(
+    { config: JSON.stringify(config), respond, serve, killed: resets },
+    () => undefined,
+    { fromMs },
+  );
+  const verdicts: Verdict[] = [];
+  try {
+    while (tMs() < endMs) {
+      step();
+      const status =
+        tMs() % SAMPLE_MS === 0 ? watch.services.detection.changesSince(0).clusters[0]?.status : undefined;
+      if (status === undefined) continue;
+      const { level, sentence, findings = [], quorum } = status;
+      const margin = quorum?.margin.pessimistic ?? null;
+      verdicts.push({ at: tMs(), level, sentence: renderText(sentence, 'en'), why: '', findings, margin });
+    }
+  } finally {
+    stop();
+  }
+  return verdicts;
+};

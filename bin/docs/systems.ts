@@ -1,0 +1,84 @@
+import { FAULTS } from '#bench/conformance/faults.ts';
+import type { Finding, Outcome } from '#bench/conformance/outcome.ts';
+import { readResults } from '#bench/conformance/results.ts';
+import type { Results } from '#bench/conformance/results.ts';
+import { SYSTEMS } from '#lib/systems/registry.ts';
+import { TRIED } from '#lib/systems/tried.ts';
+
+import { code, page, table } from './markdown.ts';
+
+/** The page of a system in `docs/systems`. */
+export const pageOf = (id: string): string =>
+  `${id in TRIED ? id.replace(/^kafka-.*/, 'kafka') : 'own-services'}.md`;
+
+const BY_NAME = SYSTEMS.toSorted((a, b) => a.id.localeCompare(b.id, 'en'));
+const resultsOf = (id: string): Results[] =>
+  [...readResults().values()].filter(({ system }) => system === id);
+
+/** How many of the outages raised a critical alert in time. */
+const foundIn = (outcomes: readonly Outcome[], by: 'with' | 'without'): string => {
+  const outages = outcomes.filter(({ isOutage }) => isOutage);
+  const found = outages.filter((outcome) => !outcome[by].mistakes.includes('no critical alert in time'));
+  return `${found.length} of ${outages.length}`;
+};
+
+const summaryOf = (id: string): string[] => {
+  const outcomes = resultsOf(id).flatMap((results) => Object.values(results.outcomes));
+  if (outcomes.length === 0) return ['not run', '', ''];
+  const right = outcomes.filter((outcome) => outcome.with.mistakes.length === 0);
+  return [`${right.length} of ${outcomes.length}`, foundIn(outcomes, 'with'), foundIn(outcomes, 'without')];
+};
+
+export const systemsPage = (): string =>
+  page('Systems', [
+    'To monitor a cluster, open the page of its system and copy the configuration. Each page also says what Quorate reads, and lists the settings that decide whether the system accepts writes. With `system: auto`, the default, Quorate detects the system.',
+    'The systems aren’t equally well proven. The last three columns are from the [conformance suite](conformance.md), which breaks a real cluster in many ways while the system’s own client writes. An **experimental** system was never run: Quorate reads it by its documentation and source alone. Versions that aren’t listed were never tried.',
+    table(
+      [
+        'System',
+        '`system`',
+        'Tried on a real cluster',
+        'Faults judged right, with the write check',
+        'Outages paged in 20 s, with it',
+        'Without it',
+      ],
+      BY_NAME.map(({ id, name }) => [
+        `[${name}](${pageOf(id)})`,
+        code(id),
+        id in TRIED ? (TRIED[id] ?? '**experimental**') : 'the sample cluster',
+        ...summaryOf(id),
+      ]),
+    ),
+    '[Load on your clusters](../load.md) says how many requests a member gets. They may add lines to its log. How many lines was measured only where the page says so. [Where credentials go](../credentials.md) lists what each system gets.',
+    'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](../heartbeats.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
+  ]);
+
+const cellOf = ({ alert, mistakes }: Finding): string =>
+  [
+    alert === null ? 'no page' : `${code(alert.name)} after ${alert.seconds} s`,
+    ...mistakes.map((each) => `**${each}**`),
+  ].join('; ');
+
+const rowsOf = ({ outcomes }: Results): string[][] =>
+  FAULTS.flatMap(({ name }) => {
+    const outcome = outcomes[name];
+    if (outcome === undefined) return [];
+    const { isOutage, gapSeconds } = outcome;
+    const writes = isOutage ? 'stop' : gapSeconds === 0 ? 'go on' : `pause for ${gapSeconds} s`;
+    return [[code(name), writes, cellOf(outcome.with), cellOf(outcome.without)]];
+  });
+
+export const conformancePage = (): string =>
+  page('Conformance', [
+    'Use this page to see what Quorate can and can’t tell about your system. Each system got the same faults on a real cluster with TLS and logins, while its own client wrote once a second. After a failure, that client turned to the next member. Two built Quorates watched, one with the [write check](../write-check.md) and one without.',
+    'An outage is a time of 20 s in which every write fails, and must raise a critical alert within those 20 s. A harmless step must page nobody. Whatever ok-to-stop or the margin allowed was stopped, during the fault and right after its repair, and writes had to go on. Mistakes are in bold.',
+    table(
+      ['Fault', 'What happens'],
+      FAULTS.map(({ name, meaning }) => [code(name), meaning]),
+    ),
+    'Each result is from one run, with all programs on one machine with two cores. To repeat one, see [Contributing](../../CONTRIBUTING.md#the-conformance-suite).',
+    ...BY_NAME.flatMap(({ id }) => resultsOf(id)).flatMap((results) => [
+      `## ${results.tried}`,
+      table(['Fault', 'Writes', 'With the write check', 'Without'], rowsOf(results)),
+    ]),
+  ]);

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as pause } from 'node:timers/promises';
 
 import type { Ms } from '#lib/model/time.ts';
 
@@ -26,15 +27,15 @@ export interface Fault extends Expectations {
   readonly needs?: keyof SecuredSystem;
   /** Changes the cluster before Quorate starts. */
   readonly prepare?: (operator: Operator) => Promise<unknown>;
-  /** When it begins by itself. Absent: when it is injected. */
-  readonly beginsAt?: (operator: Operator) => Ms;
+  /** For a fault that begins by itself. */
+  readonly awaitBeginning?: (operator: Operator) => Promise<unknown>;
   /** @returns the repair; null: there is none that works for all systems, so the cluster is replaced */
   readonly inject: (victims: readonly Member[], scene: Scene) => Promise<Repair | null>;
 }
 
 const SLOW_MS: Ms = 500;
-/** Long enough for the members to load a certificate, or to restart with it, and for Quorate to start. */
-const VALID_MS = { reloaded: 30_000, restarted: 90_000 };
+/** Long enough for the members to load a certificate, or to restart with it before Quorate starts. */
+const VALID_MS = { reloaded: 8000, restarted: 75_000 };
 /** Some systems refuse to work alone. */
 const ALONE_MS: Ms = 30_000;
 
@@ -113,9 +114,11 @@ export const FAULTS: readonly Fault[] = [
     name: 'expired-certificate',
     meaning: 'The certificate of all members expires.',
     on: 'all',
-    prepare: (operator) =>
-      operator.renew(VALID_MS[operator.system.reloadCertificate === undefined ? 'restarted' : 'reloaded']),
-    beginsAt: ({ certificateEnd }) => certificateEnd,
+    prepare: async (operator) => operator.system.reloadCertificate ?? operator.renew(VALID_MS.restarted),
+    awaitBeginning: async (operator) => {
+      if (operator.system.reloadCertificate !== undefined) await operator.renew(VALID_MS.reloaded);
+      await pause(Math.max(0, operator.certificateEnd - Date.now()));
+    },
     inject:
       async (_victims, { operator }) =>
       () =>

@@ -97,7 +97,7 @@ export const runTrial = async (fault: Fault, cluster: Cluster, options: TrialOpt
       `${system.id} ${fault.name}: ${victims.map(({ name, address }) => `${name} (${address})`).join(', ')}`,
     );
 
-    await pause(Math.max(0, (fault.beginsAt?.(operator) ?? 0) - Date.now()));
+    await fault.awaitBeginning?.(operator);
     const from = Date.now();
     const repair = await fault.inject(victims, scene);
     const lateMs = fault.fillsDisk === true ? (system.fullDiskLateMs ?? 0) : 0;

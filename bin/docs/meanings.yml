@@ -296,6 +296,7 @@ series:
   quorate_kafka_brokers: Brokers that kafka_exporter sees.
   quorate_mongodb_last_write_timestamp_seconds: The last write of a member that isn’t hidden.
   quorate_nats_healthy: 1 if the server’s health check passes.
+  quorate_nats_meta_peers_unheard: Peers of the meta group that its leader doesn’t hear; 0 on other servers.
   quorate_nats_slow_consumers_total: Slow consumers since its start.
   quorate_nats_jetstream_storage_bytes: Storage that JetStream uses.
   quorate_nats_jetstream_storage_limit_bytes: Its limit.

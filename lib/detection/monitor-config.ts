@@ -61,9 +61,9 @@ export interface ClusterConfig extends Vantage, Dependent {
   readonly detection?: Partial<Sensitivity> | undefined;
 }
 
-/** The login for the database that the members manage. */
+/** The login for the database that the members manage, or for their client port. */
 export interface DatabaseLogin {
-  readonly name: string;
+  readonly name?: string;
   readonly access: Access;
 }
 

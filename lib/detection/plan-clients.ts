@@ -51,7 +51,7 @@ export const clientProbes = (
         others: [],
         isTls,
         access: clientAccessOf(cluster, clients),
-        ...(database === undefined ? {} : { database: database.name }),
+        ...(database?.name === undefined ? {} : { database: database.name }),
         write: null,
         fallback: null,
         ...more,
@@ -80,7 +80,9 @@ export const clientProbes = (
   const leading = writers.find(({ node }) => node === leader(name));
   // Where members list no address for clients, the write check must still run, if only to report that.
   const isStandIn = ({ live }: ProbedMember): boolean =>
-    writeCheck?.address != null || (clients?.hasOwnLogin !== true && known(name, live.node).members != null);
+    writeCheck?.address != null ||
+    known(name, live.node).clientPort === 0 ||
+    (clients?.hasOwnLogin !== true && known(name, live.node).members != null);
   const standIn = members.find(isStandIn);
   const first = leading ?? writers[0] ?? (standIn && { node: standIn.live.node, address: standIn.address });
   if (writeCheck === undefined || first === undefined) return checks;

@@ -1,16 +1,62 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 
 import { connect } from '@nats-io/transport-node';
+import type { NatsConnection } from '@nats-io/transport-node';
+import { z } from 'zod';
 
-import { VALUE, WRITE_MS } from '../../real/secured-system.ts';
+import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../../real/secured-system.ts';
 import type { Secured } from '../../real/secured-system.ts';
 import type { Member } from '../../real/system.ts';
 
 const NATS = process.env.NATS ?? '/usr/sbin/nats-server';
 
+const CURL = '/usr/bin/curl';
+const Stream = z.object({
+  name: z.string(),
+  cluster: z.object({ leader: z.string().optional() }).optional(),
+});
+const Jsz = z.object({ account_details: z.array(z.object({ stream_detail: z.array(Stream).default([]) })) });
+const STREAM = 'quorate-write-check';
+
+/** A user who may only publish to these subjects, and get the replies. */
+const userOf = (user: string, password: string, ...subjects: string[]): object => ({
+  user,
+  password,
+  permissions: { publish: subjects, subscribe: ['_INBOX.>'] },
+});
+
+const reload = async ({ folder }: Member): Promise<unknown> =>
+  process.kill(Number(await readFile(`${folder}/pid`, 'utf8')), 'SIGHUP');
+
 /** Five servers and a stream on the first three, so that the stream stops before the meta group does. */
-export const secured: Secured = ({ ca, cert, key }) => {
+export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }) => {
+  const writeUsers = (password: string): Promise<void> => {
+    const users = [
+      { user: 'app', password: 'app' },
+      userOf('quorate', password, '$JS.API.INFO'),
+      userOf(
+        WRITER.username,
+        WRITER.password,
+        STREAM,
+        `$JS.API.STREAM.INFO.${STREAM}`,
+        `$JS.API.STREAM.CREATE.${STREAM}`,
+      ),
+    ];
+    return writeFile(`${shared}/users.conf`, `users: ${JSON.stringify(users)}`);
+  };
+  const connectTo = (at: readonly Member[], user: 'app' | 'admin'): Promise<NatsConnection> =>
+    connect({
+      servers: at.map(({ address }) => `${address}:4222`),
+      noRandomize: true,
+      user,
+      pass: user,
+      tls: { caFile: ca },
+      reconnect: false,
+      timeout: WRITE_MS,
+    });
   /** The name of a removed server is barred for five minutes. */
   const added = new Set<Member>();
   const nameOf = (member: Member): string => (added.has(member) ? `${member.name}-new` : member.name);
@@ -20,14 +66,7 @@ export const secured: Secured = ({ ca, cert, key }) => {
     subject: string,
     body: object,
   ): Promise<void> => {
-    const client = await connect({
-      servers: at.map(({ address }) => `${address}:4222`),
-      user,
-      pass: user,
-      tls: { caFile: ca },
-      reconnect: false,
-      timeout: WRITE_MS,
-    });
+    const client = await connectTo(at, user);
     try {
       const reply = await client.request(subject, JSON.stringify(body), { timeout: WRITE_MS });
       assert.doesNotMatch(reply.string(), /"error"/);
@@ -37,7 +76,7 @@ export const secured: Secured = ({ ca, cert, key }) => {
   };
   return {
     id: 'nats',
-    needs: { [NATS]: 'nats-server 2.11 or later in NATS' },
+    needs: { [NATS]: 'nats-server 2.11 or later in NATS', [CURL]: 'curl' },
     version: [NATS, '--version'],
     size: 5,
     programs: async (member, all) => {
@@ -50,12 +89,14 @@ export const secured: Secured = ({ ca, cert, key }) => {
         `listen: "${address}:4222"`,
         `https: "${address}:8222"`,
         `tls { cert_file: "${cert}", key_file: "${key}" }`,
-        'accounts { shop { jetstream: enabled, users: [{ user: app, password: app }] }',
+        `max_connections: ${MAX_CONNECTIONS}`,
+        'accounts { shop { jetstream: enabled, include "../users.conf" }',
         '  SYS { users: [{ user: admin, password: admin }] } }',
         'system_account: SYS',
         `jetstream { store_dir: "${folder}/data", max_mem: 64M, max_file: 256M }`,
-        `cluster { name: q, listen: "${address}:6222", routes: [${routes.join()}] }`,
+        all.length > 1 ? `cluster { name: q, listen: "${address}:6222", routes: [${routes.join()}] }` : '',
       ];
+      if (!existsSync(`${shared}/users.conf`)) await writeUsers('unset');
       await writeFile(`${folder}/nats.conf`, lines.join('\n'));
       return [[NATS, '-c', `${folder}/nats.conf`]];
     },
@@ -63,15 +104,36 @@ export const secured: Secured = ({ ca, cert, key }) => {
       request(all, 'app', '$JS.API.STREAM.CREATE.orders', {
         name: 'orders',
         subjects: ['orders'],
-        num_replicas: 3,
-        placement: { tags: ['orders'] },
+        num_replicas: Math.min(3, all.length),
+        ...(all.length > 1 ? { placement: { tags: ['orders'] } } : {}),
       }),
-    cluster: ([seed]) => ({ seeds: [`${seed?.address}:8222`], scheme: 'https', tls_config: { ca_file: ca } }),
+    cluster: ([seed]) => ({
+      seeds: [`${seed?.address}:8222`],
+      scheme: 'https',
+      tls_config: { ca_file: ca },
+      nats: { basic_auth: { username: 'quorate', password_file: passwordFile }, tls_config: { ca_file: ca } },
+    }),
+    setPassword: async (password, all) => {
+      await writeUsers(password);
+      await Promise.all(all.map(reload));
+    },
+    writeCheck: async () => ({ basic_auth: WRITER }),
+    // That of the stream, which takes the client's writes.
+    leads: async (member) => {
+      const url = `https://${member.address}:8222/jsz?streams=true`;
+      const jsz = await run([CURL, '--silent', '--fail', '--noproxy', '*', '--cacert', ca, url], WRITE_MS);
+      const streams = Jsz.parse(JSON.parse(jsz)).account_details.flatMap((each) => each.stream_detail);
+      return streams.some(({ name, cluster }) => name === 'orders' && cluster?.leader === nameOf(member));
+    },
+    holdConnection: async (member, signal) => {
+      const client = await connectTo([member], 'app');
+      await Promise.race([client.closed(), signal.aborted || once(signal, 'abort')]);
+      await client.close();
+    },
     write: (running) => request(running, 'app', 'orders', { VALUE }),
     clientPort: 4222,
     replicationPort: 6222,
-    reloadCertificate: async ({ folder }) =>
-      process.kill(Number(await readFile(`${folder}/pid`, 'utf8')), 'SIGHUP'),
+    reloadCertificate: reload,
     membership: {
       add: async (member) => added.add(member),
       remove: (member, others) => request(others, 'admin', '$JS.API.SERVER.REMOVE', { peer: nameOf(member) }),

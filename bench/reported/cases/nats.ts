@@ -44,7 +44,11 @@ export const cases: readonly Case[] = [
     source: 'https://github.com/nats-io/nats-server/issues/1114',
     writes: 'fail',
     prepare: ({ all }) =>
-      Promise.all(all.map((member) => reconfigure(member, (text) => `${text}\nmax_connections: 5`))),
+      Promise.all(
+        all.map((member) =>
+          reconfigure(member, (text) => text.replace(/max_connections: \d+/, 'max_connections: 5')),
+        ),
+      ),
     inject: async (scene) => {
       for (let i = 0; i < 10; i += 1)
         await Promise.allSettled(scene.all.map((member) => connectTo(member, scene)));

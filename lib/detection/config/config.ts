@@ -18,6 +18,7 @@ import type { ClusterConfig, HeartbeatJob, MonitorConfig, Vantage } from '../mon
 import { checkConfig } from './check-keys.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
+import { natsLoginOf } from './nats-keys.ts';
 import { databaseLoginOf } from './postgresql-keys.ts';
 import { withSaslMechanism } from './sasl-keys.ts';
 import { writeCheckOf } from './write-check-keys.ts';
@@ -142,8 +143,9 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
     const { write_check: write, postgresql, system, sasl_mechanism: mechanism } = cluster;
     const given = access.read(cluster, ['clusters', index]);
     const own = withSaslMechanism(given, mechanism, system, ['clusters', index], access);
-    const database =
+    const ofPatroni =
       postgresql && databaseLoginOf(postgresql, system, ['clusters', index, 'postgresql'], access);
+    const database = natsLoginOf(cluster.nats, system, own, ['clusters', index, 'nats'], access) ?? ofPatroni;
     const ofClients = clientAccessOf({ access: own, database }, systemOf(system)?.clients);
     return {
       name: cluster.name,

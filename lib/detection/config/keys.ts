@@ -12,6 +12,7 @@ import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { checkKeys } from './check-keys.ts';
+import { natsKeys } from './nats-keys.ts';
 import { postgresqlKeys } from './postgresql-keys.ts';
 import { saslMechanismKey } from './sasl-keys.ts';
 import { writeCheckKeys } from './write-check-keys.ts';
@@ -52,6 +53,7 @@ const clusterKeys = z.strictObject({
   scheme: scheme.default('http'),
   write_check: writeCheckKeys,
   postgresql: postgresqlKeys,
+  nats: natsKeys,
   exempt_topics: z
     .array(z.string().regex(/^[\w.*-]{1,249}$/, 'a topic is 1–249 of a–z A–Z 0–9 . _ - with * for any text'))
     .default([])

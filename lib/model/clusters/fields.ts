@@ -55,6 +55,10 @@ export interface DeclaredFields {
   contacts: readonly MemberSeen[];
   /** For each member, separated by spaces: the address for clients, that of its status, and its id. */
   clientAddresses: Texts;
+  /** The port for clients on the host that is probed; 0: none that we could find from here. */
+  clientPort: number;
+  /** The voters that it doesn't hear, monitored or not. */
+  unheard: Texts;
   left: Texts;
   /** Its peers don't answer its gossip, so they may remove it as failed although it runs. */
   isUnanswered: boolean;
@@ -73,6 +77,8 @@ export interface DeclaredFields {
   replicasNeeded: number;
   /** False: this replica is never one of those. */
   confirmsWrites: boolean;
+  /** Voters without data, which confirm no write that asks for a majority. */
+  arbiters: Texts;
   /** How many sentinels a failover needs, or else how many standbys. */
   votesNeeded: number;
   /** Whether it could take over. */

@@ -1,10 +1,13 @@
+import { addressAt } from '#lib/consensus/readings/client-addresses.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { hostOf } from '#lib/model/targets/host-port.ts';
 
 import { gauge, rate, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
 import { SILENT_MS, streamsIn } from './streams.ts';
+import { unheardPeers } from './unheard.ts';
 
 /** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
 const alone: Rules<'isAlone' | 'ownName'> = {
@@ -17,7 +20,7 @@ const alone: Rules<'isAlone' | 'ownName'> = {
 };
 
 /** `/varz` responds as long as the server runs. Others call it by its name, or by an id that changes with every start. */
-const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections'> = {
+const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections' | 'listensAt' | 'hasFarPeers'> = {
   name: { json: 'server_name' },
   memberId: { field: 'name' },
   otherId: { json: 'server_id' },
@@ -25,6 +28,16 @@ const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections'> = {
   leader: { field: 'ownName' },
   role: { field: 'ownName', map: { '~.*': 'leader' } },
   port: [{ json: 'http_port', map: { 0: null } }, { json: 'https_port' }],
+  listensAt: { json: 'port' },
+  // Behind a proxy or a mapping of ports, that port may lead to another server.
+  clientPort: {
+    derive: ({ url, port, listensAt }) =>
+      URL.parse(String(url))?.port === String(port) && typeof listensAt === 'number' ? listensAt : 0,
+  },
+  hasFarPeers: ['gateway.port', 'leaf.port', 'leaf.remotes[0].urls[0]'].map((json) => ({
+    json,
+    map: { '~.*': true },
+  })),
   startedAt: { json: 'start', ms: 'time' },
   connections: { json: 'connections' },
   // A negative limit keeps all clients away on purpose.
@@ -75,6 +88,13 @@ const raftz: Rules = {
       lastHeardMs: { json: 'value.last_seen', ms: 'duration' },
     },
   },
+  unheard: { derive: unheardPeers },
+  quorate_nats_meta_peers_unheard: {
+    derive: ({ role, unheard }) => (role === 'leader' && Array.isArray(unheard) ? unheard.length : 0),
+  },
+  // An observer never stands for election.
+  standby: { json: '[*]._meta_.observer', map: { true: 'unfit' }, mapDefault: null },
+  obstacle: { json: '[*]._meta_.catching_up', map: { true: 'behind' }, mapDefault: null },
 };
 
 /**
@@ -90,6 +110,7 @@ const meta: Rules = {
     { json: 'jetstream.meta.cluster_size', map: { '~.*': 'candidate' } },
   ],
   nativeRole: { field: 'role', map: { candidate: 'no-leader' } },
+  voterCount: { json: 'jetstream.meta.cluster_size' },
   denial: [
     { field: 'role', map: { '~.*': false } },
     { json: 'server_id', map: { '~.*': 'it has no JetStream meta group' } },
@@ -108,7 +129,9 @@ const meta: Rules = {
   },
 };
 
-const routez: Rules = {
+const routez: Rules<'routes' | 'routed'> = {
+  routes: { json: 'num_routes' },
+  routed: { strings: 'routes[*].remote_name' },
   /** Servers don't advertise their monitoring ports, which are usually the same. */
   contacts: {
     members: 'routes[*]',
@@ -143,6 +166,14 @@ export const nats: System = {
     routez: { path: '/routez', parse: 'json', intervalMs: 5000, timeoutMs: 1000, okStatus: [200] },
     jsz: { path: '/jsz?streams=true', parse: 'json', intervalMs: 3000, timeoutMs: 2500, okStatus: [200] },
     healthz: { path: '/healthz', parse: 'json', intervalMs: 10_000, timeoutMs: 2500, okStatus: [200, 503] },
+  },
+  clients: {
+    writers: 'any',
+    hasRead: true,
+    write: 'own',
+    hasOwnLogin: true,
+    addressOf: (probed, { clientPort }) =>
+      typeof clientPort === 'number' && clientPort > 0 ? addressAt(hostOf(probed), clientPort) : null,
   },
   liveness: 'varz',
   fields: {

@@ -25,6 +25,27 @@ export const rules = [
   ),
   tested(
     {
+      name: 'NatsPeersUnheard',
+      expr: 'max by (cluster) (quorate_nats_meta_peers_unheard) > 0',
+      forMs: 10 * MINUTES,
+      severity: 'warning',
+      summary: 'The meta group of {{ $labels.cluster }} counts servers that it doesn’t hear.',
+      description:
+        'They raise the majority that it needs, and give no vote. The page of the cluster lists them. Start them, or remove those that are gone for good with `nats server cluster peer-remove`.',
+    },
+    {
+      series: {
+        'quorate_nats_meta_peers_unheard{cluster="bus", node="n-1"}': '2x60',
+        'quorate_nats_meta_peers_unheard{cluster="bus", node="n-2"}': '0x60',
+        'quorate_nats_meta_peers_unheard{cluster="other", node="o-1"}': '0x60',
+      },
+      quietAt: '9m',
+      firesAt: '11m',
+      labels: { cluster: 'bus' },
+    },
+  ),
+  tested(
+    {
       name: 'NatsSlowConsumers',
       expr: 'increase(quorate_nats_slow_consumers_total[10m]) > 0',
       severity: 'warning',

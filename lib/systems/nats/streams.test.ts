@@ -52,7 +52,7 @@ void test('the margin is that of the weakest stream', () => {
 
 void test('a stream stops although the meta group has a quorum', () => {
   assert.equal(verdicts(orders, ['n1', 'n2'])[1], 'lost 0 verdict.groups-leaderless');
-  assert.equal(verdicts(orders, ['n2', 'n3'])[1], 'at-risk 0 verdict.refuses');
+  assert.equal(verdicts(orders, ['n2', 'n3'])[1], 'lost 0 verdict.groups-leaderless');
 });
 
 void test('a stream goes on without the meta group', () => {

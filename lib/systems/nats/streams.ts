@@ -36,7 +36,9 @@ const groupOf = (id: string, { leader, replicas: all }: z.infer<typeof Cluster>)
   const others = listed.filter(followed === undefined ? isHeard : ({ offline }) => !offline);
   const idsOf = (some: typeof all): string => [leader, ...some.map(({ name }) => name)].join(' ');
   const ids = followed === undefined ? { replicaIds: idsOf(listed), inSyncIds: idsOf(others) } : {};
-  return { ...group, leader, inSync: 1 + others.length, ...ids };
+  // A leader that is cut off keeps its claim for a while, and mustn't contradict the one that has replaced it.
+  const leads = followed !== undefined || 1 + others.length >= group.minInSync;
+  return { ...group, leader: leads ? leader : null, inSync: 1 + others.length, ...ids };
 };
 
 /** The streams that a server holds, from `/jsz?streams=true`; null if it lists no accounts. */

@@ -47,7 +47,7 @@ const as = (password: string) => ({ basic_auth: { username: 'quorate', password 
 
 test('a write check that couldn’t act, or whose name could carry a command, is refused', () => {
   for (const [system, keys, problem] of [
-    ['nats', {}, /needs one of the systems/],
+    ['serf', {}, /needs one of the systems/],
     ['raft', {}, /give its path/],
     ['etcd', { path: '/a' }, /has its own write/],
     ['etcd', { interval: '10ms' }, /at least 1s/],

@@ -7,7 +7,7 @@ import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import type { Leadership } from '../leader/claims.ts';
 import { componentQuorum } from './component.ts';
-import { covering, createQuorum, failoverQuorum } from './quorum.ts';
+import { covering, createQuorum, failoverQuorum, majorityOf } from './quorum.ts';
 import type { Server, VoterLiveness } from './quorum.ts';
 import { refusalOf } from './refusals.ts';
 import type { Replicas } from '../partitions/replica-sets.ts';
@@ -58,6 +58,12 @@ const absentOf = ({ rules, roster, leader: { node }, statedBy }: GroupQuorumInpu
   return followers === null || followers < seen.length ? [] : rules.unlisted.slice(followers - seen.length);
 };
 
+/** The voters that aren't monitored, and that nobody hears. If they are a majority, they may go on by themselves. */
+const unheardOf = ({ rules, roster }: GroupQuorumInput, isMonitored: (node: NodeId) => boolean): NodeId[] => {
+  const unheard = roster.voters.filter((node) => !isMonitored(node) && rules.unheard.includes(node));
+  return unheard.length < majorityOf(roster.voters.length) ? unheard : [];
+};
+
 /** Computes what a group needs to keep working, and how much of it is left, by the rule of its system. */
 export const createGroupQuorum = (
   rule: QuorumRule,
@@ -68,7 +74,7 @@ export const createGroupQuorum = (
   const votesOf = (input: GroupQuorumInput): QuorumStatus => {
     const { roster, dissent, statedBy, leader, broken, unconfirmed, stateOf, rules } = input;
     const voters = rules.shards?.map(({ writer }) => writer) ?? [...roster.voters, ...rules.unlisted];
-    const absent = absentOf(input);
+    const absent = [...absentOf(input), ...unheardOf(input, (node) => zones.has(node))];
     const livenessOf = (node: NodeId): VoterLiveness => ({
       node,
       zone: zones.get(node) ?? null,

@@ -1,10 +1,12 @@
-import { text } from '#lib/consensus/readings/statement.ts';
+import { isStrings, text } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { FieldName } from '#lib/model/clusters/fields.ts';
 import { isShards } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { isRefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
+
+import { majorityOf } from './quorum.ts';
 
 /** A member that takes writes, and those that replicate them. */
 export interface Shard {
@@ -16,10 +18,14 @@ export interface Shard {
 export interface WriteRules {
   /** Stand-ins for voters that are configured in the system, but not monitored. */
   readonly unlisted: readonly NodeId[];
+  /** The voters that are missed by all members that can tell. */
+  readonly unheard: readonly NodeId[];
   /** How many votes a failover needs, if that is more than a majority. */
   readonly votesNeeded: number;
   /** Whether a cluster without a leader needs a majority all the same. */
   readonly needsMajority: boolean;
+  /** Who can confirm a write that asks for a majority, and how many must. Null: any majority of the voters can. */
+  readonly confirming: { readonly nodes: readonly NodeId[]; readonly needed: number } | null;
   /** Null: the data isn't divided among several writers. */
   readonly shards: readonly Shard[] | null;
   /** What couldn't be read, as a case of the message `why.assumes`. */
@@ -49,7 +55,15 @@ export const writeRulesOf = (
   const largest = (name: FieldName): number => Math.max(0, ...all.map((fields) => numberOf(fields[name])));
   const epoch = largest('shardsEpoch');
   const shards = all.find(({ shardsEpoch }) => shardsEpoch === epoch)?.shards;
+  const missed = all.flatMap(({ unheard }) => (isStrings(unheard) ? [unheard.map(resolve)] : []));
+  const arbiters = all.flatMap((fields) => (isStrings(fields.arbiters) ? fields.arbiters.map(resolve) : []));
+  const withData = voters.filter((node) => !arbiters.includes(node));
   return {
+    confirming:
+      withData.length === voters.length
+        ? null
+        : { nodes: withData, needed: Math.min(majorityOf(voters.length), withData.length) },
+    unheard: missed[0]?.filter((node) => missed.every((each) => each.includes(node))) ?? [],
     unlisted: Array.from({ length: largest('voterCount') - voters.length }, (_, i) => `unlisted ${i}`),
     votesNeeded: largest('votesNeeded'),
     needsMajority: all.some(({ needsMajority }) => needsMajority === true),

@@ -3,9 +3,7 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir } from 'node:fs/promises';
 import path from 'node:path';
 
-import { createConnection } from 'mysql2';
-import type { RowDataPacket } from 'mysql2';
-
+import { administer } from '../harness/mysql.ts';
 import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem, Said } from '../real/system.ts';
 
@@ -17,39 +15,19 @@ const START_MS = 120_000;
 
 const [USER, PASSWORD] = ['quorate', 'q'];
 
-/** Runs a query at a server's own socket, as its administrator. Returns the first two columns. */
-const query = async (
-  { folder }: Member,
-  sql: string,
-  signal: AbortSignal,
-): Promise<ReadonlyMap<string, string>> => {
-  const connection = createConnection({ socketPath: `${folder}/socket`, user: 'root', rowsAsArray: true });
-  connection.on('error', () => undefined); // the query fails with it
-  const abort = (): void => connection.destroy();
-  signal.addEventListener('abort', abort);
-  try {
-    return await new Promise((resolve, reject) => {
-      signal.addEventListener('abort', reject);
-      connection.query<[string, string][] & RowDataPacket[][]>(sql, (error, rows) => {
-        if (error === null) resolve(new Map(Array.isArray(rows) ? rows : []));
-        else reject(error);
-      });
-    });
-  } finally {
-    connection.destroy();
-  }
+export const statusOf = async (member: Member, signal: AbortSignal): Promise<ReadonlyMap<string, string>> => {
+  const rows = await administer(member, ["SHOW STATUS LIKE 'wsrep_%'"], signal);
+  return new Map(rows.map(([name = '', value = '']) => [name, value]));
 };
-const statusOf = (member: Member, signal: AbortSignal): Promise<ReadonlyMap<string, string>> =>
-  query(member, "SHOW STATUS LIKE 'wsrep_%'", signal);
 
-const awaitSynced = (member: Member, size: number): Promise<unknown> =>
+export const awaitSynced = (member: Member, size: number): Promise<unknown> =>
   eventually(
     `${member.name} has joined`,
     async () => {
       const status = await statusOf(member, AbortSignal.timeout(1000)).catch(() => null); // not started yet
       return (
         status?.get('wsrep_local_state_comment') === 'Synced' &&
-        status.get('wsrep_cluster_size') === String(size)
+        Number(status.get('wsrep_cluster_size')) >= size
       );
     },
     START_MS,
@@ -115,7 +93,7 @@ export const system: RealSystem = {
     const last = all.at(-1);
     if (last === undefined) return;
     await awaitSynced(last, all.length);
-    await query(last, `CREATE USER ${USER} IDENTIFIED BY '${PASSWORD}'`, AbortSignal.timeout(START_MS));
+    await administer(last, [`CREATE USER IF NOT EXISTS ${USER} IDENTIFIED BY '${PASSWORD}'`]);
   },
   cluster: (all) => ({
     members: all.map(({ name, address }) => ({ node: name, address: `${address}:3306` })),

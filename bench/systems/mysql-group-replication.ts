@@ -2,9 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 
-import { createConnection } from 'mysql2';
-import type { RowDataPacket } from 'mysql2';
-
+import { administer } from '../harness/mysql.ts';
 import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem, Said } from '../real/system.ts';
 
@@ -24,29 +22,6 @@ GRANT SELECT ON performance_schema.replication_group_members TO ${USER};
 GRANT SELECT ON performance_schema.replication_group_member_stats TO ${USER};
 `;
 
-/** Runs a statement at a server's own socket, as its administrator. */
-const run = async (
-  { folder }: Member,
-  sql: string,
-  signal: AbortSignal,
-): Promise<readonly RowDataPacket[]> => {
-  const connection = createConnection({ socketPath: `${folder}/socket`, user: 'root' });
-  connection.on('error', () => undefined); // the query fails with it
-  const abort = (): void => connection.destroy();
-  signal.addEventListener('abort', abort);
-  try {
-    return await new Promise((resolve, reject) => {
-      signal.addEventListener('abort', reject);
-      connection.query<RowDataPacket[]>(sql, (error, rows) => {
-        if (error === null) resolve(Array.isArray(rows) ? rows : []);
-        else reject(error);
-      });
-    });
-  } finally {
-    connection.destroy();
-  }
-};
-
 /** How a member sees its group. */
 interface Seen {
   readonly address: string;
@@ -54,24 +29,34 @@ interface Seen {
   readonly role: string;
 }
 
-const groupOf = async (member: Member, signal = AbortSignal.timeout(1000)): Promise<readonly Seen[]> => {
-  const rows = await run(
-    member,
-    'SELECT MEMBER_HOST, MEMBER_STATE, MEMBER_ROLE FROM performance_schema.replication_group_members',
-    signal,
-  );
-  return rows.map((row) => ({
-    address: String(row.MEMBER_HOST),
-    state: String(row.MEMBER_STATE),
-    role: String(row.MEMBER_ROLE),
-  }));
+export const groupOf = async (
+  member: Member,
+  signal = AbortSignal.timeout(1000),
+): Promise<readonly Seen[]> => {
+  const sql =
+    'SELECT MEMBER_HOST, MEMBER_STATE, MEMBER_ROLE FROM performance_schema.replication_group_members';
+  const rows = await administer(member, [sql], signal);
+  return rows.map(([address = '', state = '', role = '']) => ({ address, state, role }));
 };
-const awaitState = (member: Member, state: string, address = member.address): Promise<unknown> =>
+export const awaitState = (member: Member, state: string, address = member.address): Promise<unknown> =>
   eventually(
     `${member.name} sees ${address} ${state}`,
     async () => (await groupOf(member)).some((each) => each.address === address && each.state === state),
     START_MS,
   );
+
+/** Makes a new server a member. @param isFirst it founds the group */
+export const joinGroup = async (member: Member, isFirst: boolean): Promise<void> => {
+  const [own] = await eventually(`${member.name} runs`, () => groupOf(member), START_MS);
+  if (own?.state === 'OFFLINE')
+    await administer(member, [
+      "CHANGE REPLICATION SOURCE TO SOURCE_USER='recovery', SOURCE_PASSWORD='r' FOR CHANNEL 'group_replication_recovery'",
+      ...(isFirst ? ['SET GLOBAL group_replication_bootstrap_group = ON'] : []),
+      'START GROUP_REPLICATION',
+      'SET GLOBAL group_replication_bootstrap_group = OFF',
+    ]);
+  await awaitState(member, 'ONLINE');
+};
 
 const groupAddressOf = ({ address }: Member): string => `${address}:${GROUP_PORT}`;
 
@@ -86,7 +71,7 @@ const restoreMajority = async (all: readonly Member[]): Promise<void> => {
   if (last === undefined || lost === undefined || others.length > 0) return;
   await awaitState(last, 'UNREACHABLE', lost.address);
   for (const left of [groupAddressOf(last), ''])
-    await run(last, `SET GLOBAL group_replication_force_members = '${left}'`, AbortSignal.timeout(START_MS));
+    await administer(last, [`SET GLOBAL group_replication_force_members = '${left}'`]);
 };
 /** How many members each one counts in its group. */
 const sizes = new Map<string, number>();
@@ -141,18 +126,7 @@ export const system: RealSystem = {
     ];
   },
   join: async (all) => {
-    for (const member of all) {
-      const isFirst = member === all[0];
-      await awaitState(member, 'OFFLINE');
-      for (const sql of [
-        "CHANGE REPLICATION SOURCE TO SOURCE_USER='recovery', SOURCE_PASSWORD='r' FOR CHANNEL 'group_replication_recovery'",
-        ...(isFirst ? ['SET GLOBAL group_replication_bootstrap_group = ON'] : []),
-        'START GROUP_REPLICATION',
-        ...(isFirst ? ['SET GLOBAL group_replication_bootstrap_group = OFF'] : []),
-      ])
-        await run(member, sql, AbortSignal.timeout(START_MS));
-      await awaitState(member, 'ONLINE');
-    }
+    for (const member of all) await joinGroup(member, member === all[0]);
   },
   cluster: (all) => ({
     members: all.map(({ name, address }) => ({ node: name, address: `${address}:${PORT}` })),

@@ -36,6 +36,7 @@ export const galera: System = {
   endpoints: {
     status: { protocol: 'mysql', request: 'galera', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
   },
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'status',
   fields: { status },

@@ -53,6 +53,7 @@ export const mysqlGroupReplication: System = {
     // While a server changes its group, it doesn't return its status for up to a minute.
     ping: { protocol: 'mysql', request: 'ping', parse: 'none', intervalMs: 1000, timeoutMs: 1000 },
   },
+  clients: { writers: 'leader', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'ping',
   fields: { status },

@@ -34,10 +34,10 @@ const NEEDS_TLS = 'PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED';
 /** As HTTP would say it. */
 const STATUS = { login: 401, handshake: 403 } as const;
 
-const numberOf = (cause: unknown): unknown =>
+export const numberOf = (cause: unknown): unknown =>
   cause instanceof Error && 'errno' in cause ? cause.errno : null;
 
-const describe: SessionKind['describe'] = (cause) => {
+export const describe: SessionKind['describe'] = (cause) => {
   const code = String(codeOf(cause) ?? '');
   const error =
     code === NEEDS_TLS ? 'it accepts this login only with TLS: set the scheme to https' : messageOf(cause);
@@ -52,7 +52,11 @@ const describe: SessionKind['describe'] = (cause) => {
 };
 
 /** What an answer says about our login; null: it wasn't refused. */
-export const refusalOfMysql = ({ outcome, status, error }: ProbeAnswer): Refusal | null => {
+export const refusalOfMysql = ({
+  outcome,
+  status,
+  error,
+}: Pick<ProbeAnswer, 'outcome' | 'status' | 'error'>): Refusal | null => {
   if (status === STATUS.login) return { kind: 'login', error: error ?? outcome };
   return status === STATUS.handshake || outcome === 'tls'
     ? { kind: 'handshake', error: error ?? outcome }

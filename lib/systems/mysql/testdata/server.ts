@@ -41,7 +41,12 @@ interface Login {
 }
 
 /** A server with MySQL's protocol, which accepts one user with any password. */
-export const serveMysql = async (status: Readonly<Record<string, string>>) => {
+export const serveMysql = async (
+  status: Readonly<Record<string, string>>,
+  /** A row of two texts, or the number of an error; undefined: the usual answer. */
+  answer: (sql: string) => readonly [string, string] | number | undefined = () => undefined,
+) => {
+  const queries: string[] = [];
   const connections: Connection[] = [];
   const server = createServer((connection: Connection) => {
     connections.push(connection);
@@ -56,15 +61,22 @@ export const serveMysql = async (status: Readonly<Record<string, string>>) => {
         connection.sequenceId = 0; // the library doesn't begin again with each request
       },
     });
-    connection.on('stmt_prepare', () => connection.writeOk({ affectedRows: 0 }));
+    // The library takes `SET` for this.
+    connection.on('stmt_prepare', (sql: string) => {
+      queries.push(sql);
+      connection.sequenceId = 1;
+      connection.writeOk({ affectedRows: 0 });
+      connection.sequenceId = 0;
+    });
     connection.on('query', (sql: string) => {
       connection.sequenceId = 1;
-      connection.writeTextResult(
-        sql.includes('GLOBAL STATUS')
-          ? Object.entries(status).map(([name, value]) => ({ Variable_name: name, Value: value }))
-          : [{ Variable_name: 'wsrep_node_name', Value: 'g1' }],
-        COLUMNS,
-      );
+      queries.push(sql);
+      const own = answer(sql) ?? (sql.includes('@@wsrep_on') ? ['1', ''] : ['wsrep_node_name', 'g1']);
+      if (typeof own === 'number') connection.writeError({ code: own, message: `error ${own}` });
+      else {
+        const rows = sql.includes('GLOBAL STATUS') ? Object.entries(status) : [own];
+        connection.writeTextResult(rows.map(([name, value]) => ({ Variable_name: name, Value: value })), COLUMNS);
+      }
       connection.sequenceId = 0;
     });
   });
@@ -75,5 +87,5 @@ export const serveMysql = async (status: Readonly<Record<string, string>>) => {
     for (const connection of connections) connection.destroy();
     net.close();
   };
-  return { port, connections, close };
+  return { port, connections, queries, close };
 };

@@ -1,0 +1,32 @@
+import { ClientError } from '#lib/probes/client-attempt.ts';
+import { inSession } from '#lib/systems/mysql/network/session.ts';
+import type { Rows } from '#lib/systems/mysql/network/session.ts';
+import { COMMIT, READ, writeOf } from '#lib/systems/mysql/network/statements.ts';
+import type { SystemClient } from '#lib/systems/service/clients.ts';
+
+import { STATUS_QUERY } from '../status.ts';
+import type { Variables } from '../status.ts';
+
+const statusOf = async (rows: Rows): Promise<Variables> =>
+  new Map((await rows(STATUS_QUERY)).map(([name = '', value = '']) => [name, value]));
+
+export const client: SystemClient = {
+  read: inSession(async (rows) => {
+    // Then the read waits for the cluster. A donor, or a server under a backup, is behind on purpose.
+    if ((await statusOf(rows)).get('wsrep_local_state_comment') === 'Synced')
+      await rows('SET SESSION wsrep_sync_wait = 1');
+    await rows(READ);
+    return {};
+  }),
+  write: inSession(async (rows, attempt) => {
+    const statement = writeOf(attempt);
+    const isPrimary = (await statusOf(rows)).get('wsrep_cluster_status') === 'Primary';
+    if (!isPrimary) throw new ClientError('failed', 'it isn’t in the primary component');
+    // A write that isn't replicated would leave this server with other data than the rest.
+    const [[isReplicated] = []] = await rows('SELECT @@wsrep_on');
+    if (isReplicated !== '1') throw new ClientError('failed', 'wsrep_on is off');
+    await rows(statement);
+    await rows(COMMIT);
+    return {};
+  }),
+};

@@ -1,0 +1,63 @@
+import type { Socket } from 'node:net';
+
+import { codeOf } from '#lib/model/code-of.ts';
+import { ClientError } from '#lib/probes/client-attempt.ts';
+import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+
+import { connectMysql } from './connection.ts';
+import type { MysqlConnection } from './connection.ts';
+import { describe, numberOf, refusalOfMysql } from './probe.ts';
+
+/** It has no connection or thread left, or takes only administrators. */
+const TAKES_NO_CLIENTS = /^ER_(?:CON_COUNT_ERROR|CANT_CREATE_THREAD|SERVER_OFFLINE_MODE)/;
+/** These are about our user or our table, and say nothing about other clients. */
+const OF_THE_CHECK =
+  /^ER_(?:\w*ACCESS_DENIED|NO_SUCH_TABLE|BAD_(?:DB|FIELD)|WRONG_(?:DB|TABLE)_NAME|NO_DEFAULT_FOR_FIELD|USER_LIMIT_REACHED|TOO_MANY_USER_CONNECTIONS|HOST_|MUST_CHANGE_PASSWORD|UNKNOWN_SYSTEM_VARIABLE)/;
+
+export type Rows = MysqlConnection['rows'];
+
+const isUnfinished = (cause: unknown): boolean => /^HANDSHAKE_/.test(String(codeOf(cause)));
+
+/** A request that logs in over a new connection, and leaves with `COM_QUIT`. */
+export const inSession =
+  (work: (rows: Rows, attempt: Attempt) => ReturnType<ClientRequest>): ClientRequest =>
+  async (attempt) => {
+    const { target, connector, clock, signal, keepOpen } = attempt;
+    const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
+    const name = `the ${target.write === null ? 'read' : 'write'} check`;
+    // With credentials, the prober has looked already. The server also counts logins without any.
+    const standing = target.access.authorization === null ? attempts.standing(name, clock.mono()) : null;
+    if (standing !== null) throw new ClientError('denied', standing.error);
+    let socket: Socket | undefined;
+    // A handshake that we abandon counts towards a ban, and a waiting statement keeps its thread.
+    keepOpen?.(() =>
+      socket === undefined || socket.connecting || socket.destroyed
+        ? null
+        : { isUnreached: socket.bytesRead === 0, progress: socket.bytesRead },
+    );
+    const aborted = Promise.withResolvers<never>();
+    const giveUp = (): void => aborted.reject(new ClientError('unreachable', 'no connection in time'));
+    signal.addEventListener('abort', giveUp);
+    const run = async (): ReturnType<ClientRequest> => {
+      const { rows } = await connectMysql(target, connector, signal, (each) => void (socket ??= each));
+      const began = clock.mono();
+      return { ...(await work(rows, attempt)), durationMs: clock.mono() - began };
+    };
+    try {
+      return await Promise.race([run(), aborted.promise]);
+    } catch (cause) {
+      if (cause instanceof ClientError) throw cause;
+      const code = String(codeOf(cause));
+      const described = describe(cause);
+      const error = String(described.error).slice(0, 200);
+      const refusal = refusalOfMysql(described);
+      if (refusal !== null) attempts.refused(name, refusal, clock.mono());
+      if (refusal !== null || isUnfinished(cause) || OF_THE_CHECK.test(code))
+        throw new ClientError('denied', error);
+      if (TAKES_NO_CLIENTS.test(code)) return { outcome: 'unreachable', isTurnedAway: true, error };
+      // Errors of sockets have negative numbers.
+      throw Number(numberOf(cause)) > 0 ? new ClientError('failed', error) : cause;
+    } finally {
+      signal.removeEventListener('abort', giveUp);
+    }
+  };

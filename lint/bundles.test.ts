@@ -10,9 +10,11 @@ import { bundleOptions } from '../bin/build/server.ts';
 const LAZY = [
   'next',
   '@kubernetes/client-node',
+  '@nats-io/nats-core',
   '@platformatic/kafka',
   '@resvg/resvg-js',
   '@simplewebauthn/server',
+  'amqplib',
   'mysql2',
   'pg',
   'tar',

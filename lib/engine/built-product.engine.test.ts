@@ -15,6 +15,8 @@ import type { ClusterDto } from '#lib/status/schema.ts';
 import { startKafkaNode } from '#lib/systems/kafka/testdata/kafka-node.ts';
 import { serveMongodb } from '#lib/systems/mongodb/testdata/server.ts';
 import { GALERA_STATUS, serveMysql } from '#lib/systems/mysql/testdata/server.ts';
+import { serveNats } from '#lib/systems/nats/testdata/server.ts';
+import { serveAmqp } from '#lib/systems/rabbitmq/testdata/server.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 import { serveSerf } from '#lib/systems/serf/testdata/agent.ts';
 import { listen, record, serveHttp, SERVERS } from '#lib/systems/testdata/login-servers.ts';
@@ -57,7 +59,25 @@ const CHECKS = [
   { name: 'dns', dns: { name: 'shop.example.org' }, static_configs: [{ targets: [dns.address] }] },
 ];
 
-const clusters = Object.entries(MEMBERS).map(([name, { port, ...keys }]) => ({
+const http = await SERVERS.http();
+const group = await serveMysql({}, (sql) =>
+  sql.includes('@@server_uuid') ? ['ONLINE', 'PRIMARY'] : undefined,
+);
+const login = { basic_auth: { username: 'quorate', password: 'secret' } };
+const writingTo = (port: number) => ({ write_check: { address: `127.0.0.1:${port}`, ...login } });
+/** The systems whose client checks load a library. */
+const WRITERS = {
+  galera: { system: 'galera', port: mysql.port, ...login, ...writingTo(mysql.port) },
+  group: { system: 'mysql-group-replication', port: group.port, ...login, ...writingTo(group.port) },
+  nats: { system: 'nats', port: http, ...writingTo((await serveNats()).port) },
+  rabbitmq: {
+    system: 'rabbitmq',
+    port: await listen((socket) => socket.destroy()),
+    ...writingTo((await serveAmqp()).port),
+  },
+};
+
+const clusters = Object.entries({ ...MEMBERS, ...WRITERS }).map(([name, { port, ...keys }]) => ({
   name,
   members: [{ address: `127.0.0.1:${port}` }],
   ...keys,
@@ -71,7 +91,7 @@ const product = await startProduct({
 });
 after(async () => {
   await product.stop();
-  for (const stop of [mysql.close, grpc.stop, dns.stop]) stop();
+  for (const stop of [mysql.close, group.close, grpc.stop, dns.stop]) stop();
 });
 
 const protocols = SYSTEMS.flatMap(({ endpoints }) =>
@@ -82,6 +102,14 @@ for (const name of new Set([...protocols, ...CHECKS.map((check) => check.name)])
     await eventually(`the member is read by ${name}`, async () => {
       const [member] = (await product.get<ClusterDto>(`/api/clusters/${name}`)).members;
       assert.deepEqual([member?.state, member?.readError], ['up', null]);
+      return true;
+    });
+  });
+
+for (const [name, { system }] of Object.entries(WRITERS))
+  test(`the built product writes to ${system}`, async () => {
+    await eventually('a write is confirmed', async () => {
+      assert.equal((await product.get<ClusterDto>(`/api/clusters/${name}`)).basis?.kind, 'written');
       return true;
     });
   });

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { connect } from 'amqplib';
 
 import { eventually } from '../../harness/wait.ts';
-import { run, WRITE_MS } from '../../real/secured-system.ts';
+import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../../real/secured-system.ts';
 import type { Secured } from '../../real/secured-system.ts';
 import type { Member } from '../../real/system.ts';
 
@@ -60,8 +61,11 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
     await new Promise((resolve, reject) => {
       // A message that reaches no queue is returned, and then confirmed.
       channel.on('error', reject).on('return', reject);
-      channel.sendToQueue('orders', Buffer.from('order'), { mandatory: true }, (error: unknown) =>
-        error === null ? resolve(null) : reject(error),
+      channel.sendToQueue(
+        'orders',
+        Buffer.from(VALUE),
+        { mandatory: true, persistent: true },
+        (error: unknown) => (error === null ? resolve(null) : reject(error)),
       );
     });
     void client.close().catch(() => undefined);
@@ -77,6 +81,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
         'default_user = admin',
         'default_pass = admin',
         'listeners.tcp = none',
+        `connection_max = ${MAX_CONNECTIONS}`,
         `listeners.ssl.1 = ${address}:5671`,
         `distribution.listener.interface = ${address}`,
         'management.ssl.port = 15671',
@@ -131,6 +136,21 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
     setPassword: async (password, all) => {
       await manage(all, 'PUT', 'users/quorate', { password, tags: 'monitoring' });
       await manage(all, 'PUT', 'permissions/%2F/quorate', { configure: '^$', write: '^$', read: '^$' });
+    },
+    writeCheck: async (all) => {
+      const permissions = { configure: '^quorate-write-check$', write: '^amq\\.default$', read: '^$' };
+      await manage(all, 'PUT', `users/${WRITER.username}`, { password: WRITER.password, tags: '' });
+      await manage(all, 'PUT', `permissions/%2F/${WRITER.username}`, permissions);
+      return { basic_auth: WRITER };
+    },
+    // That of the queue, which takes the client's writes.
+    leads: async (member) =>
+      (await call(member, "ra_leaderboard lookup_leader ['%2F_orders']")).includes(`${nameOf(member)}'`),
+    holdConnection: async ({ address }, signal) => {
+      const client = await connect(`amqps://admin:admin@${address}`, { ca: [await readFile(ca)] });
+      client.on('error', () => undefined); // it is closed then
+      await Promise.race([once(client, 'close'), signal.aborted || once(signal, 'abort')]);
+      await client.close();
     },
     clientPort: 5671,
     replicationPort: 25_672,

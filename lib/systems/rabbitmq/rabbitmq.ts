@@ -1,9 +1,12 @@
+import { addressAt } from '#lib/consensus/readings/client-addresses.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 
 import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { nodesAmong } from './members.ts';
+import { hasTemporaryQueues, QUEUE_COLUMNS, queuesIn } from './queues.ts';
 import { rules } from './rules.ts';
 import { status, STATUS_PATH, statusReader } from './status.ts';
 import { vhosts } from './virtual-hosts.ts';
@@ -94,22 +97,15 @@ const nodes: Rules = {
   },
 };
 
-/** `leader` keeps its value if a queue has lost its majority, but then too few of its replicas are `online`. */
 const queues: Rules<'seesQueues'> = {
   // Without permissions on a virtual host, its queues are left out without an error.
   seesQueues: { json: '[0].vhost', map: { '~[^]*': true }, default: false },
-  groups: {
-    groups: '[?type=quorum]',
-    fields: {
-      id: { join: [{ json: 'vhost' }, { json: 'name' }] },
-      leader: { json: 'leader' },
-      replicas: { strings: 'members[*]' },
-      inSync: { strings: 'online[*]' },
-      replicaIds: { strings: 'members[*]' },
-      inSyncIds: { strings: 'online[*]' },
-    },
-  },
+  groups: { derive: (_fields, _before, body) => queuesIn(body) },
+  unseen: { derive: (_fields, _before, body) => (hasTemporaryQueues(body) ? 'queues' : null) },
 };
+
+/** The usual port for AMQP, by that for metrics. A node with another port for metrics may share its host with others. */
+const AMQP_PORTS: Readonly<Record<number, number>> = { [METRICS_PORT]: 5672, [TLS_METRICS_PORT]: 5671 };
 
 /**
  * RabbitMQ 3.10 and later, by the port of its Prometheus plugin. The management API waits for all nodes, so one that is
@@ -151,7 +147,7 @@ export const rabbitmq: System = {
     },
     // Without the totals, RabbitMQ 4 lists a replica as online whenever its node is.
     queues: {
-      path: '/api/queues?disable_stats=true&enable_queue_totals=true&columns=vhost,name,type,leader,members,online',
+      path: `/api/queues?disable_stats=true&enable_queue_totals=true&columns=${QUEUE_COLUMNS.join()}`,
       ...API,
       parse: 'json',
       intervalMs: 10_000,
@@ -168,6 +164,15 @@ export const rabbitmq: System = {
       timeoutMs: HANGS_MS,
       okStatus: [200],
       optional: true,
+    },
+  },
+  clients: {
+    writers: 'any',
+    hasRead: true,
+    write: 'own',
+    addressOf: (probed) => {
+      const amqp = AMQP_PORTS[portOf(probed, 0)];
+      return amqp === undefined ? null : addressAt(hostOf(probed), amqp);
     },
   },
   liveness: 'alive',

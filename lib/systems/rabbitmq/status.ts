@@ -64,7 +64,6 @@ export const status: Rules<'exhausted' | 'flagsSeen' | 'flaggedAt'> = {
   alarms: { derive: alarmsOf },
   // One node's alarm blocks the publishers of all.
   refusal: { derive: (fields) => (alarmsOf(fields) === null ? null : 'resources') },
-  unseen: { const: 'queues' },
   // Only `/metrics` shows the metadata store and, without a login, the other nodes.
   assumes: { derive: ({ connected }) => (connected == null ? 'metadata' : null) },
 };

@@ -1,0 +1,79 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+import { checkOnce, WRITE } from '#lib/systems/testdata/client-check.ts';
+
+import { serveAmqp } from '../testdata/server.ts';
+import type { AmqpBehavior } from '../testdata/server.ts';
+
+const access = { ...OPEN_ACCESS, authorization: `Basic ${btoa('quorate:secret')}` };
+
+const check = async (behavior: AmqpBehavior, target: Partial<ClientTarget> = {}) => {
+  const server = await serveAmqp(behavior);
+  const {
+    outcome,
+    did,
+    error = '',
+  } = await checkOnce({ system: 'rabbitmq', port: server.port, access, ...target });
+  return { ...server, said: `${outcome} ${did} ${error.replace(/^[\d.:]+ /, '')}`.trim() };
+};
+
+void test('the read opens a channel, and closes its connection properly', async () => {
+  const { said, steps } = await check({});
+  assert.deepEqual([said, steps], ['ok read', ['login', 'open', 'channel', 'confirm', 'close']]);
+});
+
+void test('without credentials, nobody logs in as guest', async () => {
+  for (const [write, expected] of [
+    [null, /^ok connect/],
+    [WRITE, /^denied write/],
+  ] as const) {
+    const { said, steps } = await check({}, { access: OPEN_ACCESS, write });
+    assert.match(said, expected);
+    assert.deepEqual(steps, []);
+  }
+});
+
+void test('a refused login or virtual host is no failure of the node', async () => {
+  for (const refuses of [
+    ['login', 403, 'ACCESS_REFUSED - Login was refused'],
+    ['open', 530, "NOT_ALLOWED - access to vhost '/' refused for user 'quorate'"],
+    ['open', 530, 'NOT_ALLOWED - vhost / not found'],
+  ] as const) {
+    assert.equal((await check({ refuses })).said, `ok connect ${refuses[2]}`);
+    assert.equal((await check({ refuses }, { write: WRITE })).said, `denied write ${refuses[2]}`);
+  }
+});
+
+void test('a node that turns all clients away fails the read', async () => {
+  const down = "INTERNAL_ERROR - access to vhost '/' refused for user 'quorate': vhost '/' is down";
+  assert.equal((await check({ refuses: ['open', 541, down] })).said, `failed read ${down}`);
+  const full = 'NOT_ALLOWED - connection refused: node connection limit (50) is reached';
+  assert.equal((await check({ refuses: ['open', 530, full] })).said, `unreachable read ${full}`);
+});
+
+void test('the write declares a bounded quorum queue only if its message comes back', async () => {
+  const first = await check({ hasQueue: false }, { write: { ...WRITE, name: 'shop/check' } });
+  assert.deepEqual(
+    [first.said, first.steps.slice(4)],
+    ['ok write', ['publish', 'declare', 'publish', 'close']],
+  );
+  assert.match(first.bytesOf.get('open') ?? '', /shop/);
+  assert.match(first.bytesOf.get('declare') ?? '', /check.*quorum.*x-max-length/s);
+  assert.deepEqual((await check({}, { write: WRITE })).steps.slice(4), ['publish', 'close']);
+});
+
+void test('a message that isn’t confirmed is a failed write', async () => {
+  assert.equal(
+    (await check({ confirms: false }, { write: WRITE })).said,
+    'failed write the message wasn’t confirmed',
+  );
+});
+
+void test('a blocked address gets no connection', async () => {
+  const { outcome, error } = await checkOnce({ system: 'rabbitmq', host: '0.0.0.0', port: 1, access });
+  assert.equal(outcome, 'unreachable');
+  assert.match(error ?? '', /block/);
+});

@@ -277,7 +277,7 @@ test('MongoDB: arbiters, priority 0, and secondaries that are behind', () => {
       { passive: true },
       { secondary: false, arbiterOnly: true },
     ),
-    { 1: 'no too-few', 2: 'yes arbiter', 23: 'no too-few' },
+    { 1: 'no too-few', 2: 'no too-few', 3: 'yes votes', 23: 'no too-few' },
   );
   for (const second of [{ secondary: false }, { lastWrite: { lastWriteDate: 30_000 } }])
     check('mongodb', 3, set({}, second), { 2: 'yes votes', 3: 'no too-few', waiting: 'n2 behind' });
@@ -317,11 +317,11 @@ test('RabbitMQ: quorum queues, and a restart that only the start time shows', ()
     'rabbitmq',
     3,
     rabbit(['r@1', 'r@2', 'r@3']),
-    { 1: 'yes queues → no groups / q → yes queues', waiting: ' → n3 behind → ' },
+    { 1: 'yes → no groups / q → yes', waiting: ' → n3 behind → ' },
     { ...login, endMs: 45_000 },
   );
   check('rabbitmq', 3, rabbit(['r@1', 'r@2']), { 1: 'no groups / q', waiting: 'n3 behind' }, login);
-  check('rabbitmq', 3, rabbit(null), { 1: 'yes queues', 12: 'unknown minority' }, login);
+  check('rabbitmq', 3, rabbit(null), { 1: 'yes', 12: 'unknown minority' }, login);
   check('rabbitmq', 3, rabbit(null), { 1: 'unknown groups-unread', waiting: everyone(3, 'unread') });
 });
 

@@ -22,6 +22,7 @@ export const REFUSALS = {
   insync: 'some',
   unmanaged: 'some',
   vhost: 'some',
+  majority: 'some',
 } as const;
 export type RefusalReason = keyof typeof REFUSALS;
 

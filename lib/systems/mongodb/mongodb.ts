@@ -44,10 +44,8 @@ const hello: Rules = {
   obstacle: {
     derive: ({ role, nativeRole }) => (role === 'follower' && nativeRole === null ? 'behind' : null),
   },
-  unseen: [
-    { json: 'arbiters[0]', map: { '~.*': 'arbiter' } },
-    { derive: ({ hasConfig }) => (hasConfig === true ? null : 'votes') },
-  ],
+  arbiters: { strings: 'arbiters[*]' },
+  unseen: { derive: ({ hasConfig }) => (hasConfig === true ? null : 'votes') },
   denial: [
     { json: 'setName', map: { '~.*': false } },
     {

@@ -22,5 +22,8 @@ export const refusalOf = ({ rules, leader, statedBy, stateOf }: GroupQuorumInput
     return { reason, writes: 'all' };
   if (rules.shards !== null && (reason !== undefined || living.length < writers.length))
     return { reason: reason ?? 'shard', writes: living.length === 0 ? 'all' : 'some' };
+  const { nodes = [], needed = 0 } = rules.confirming ?? {};
+  if (nodes.filter((node) => stateOf(node) !== 'down').length < needed)
+    return { reason: 'majority', writes: 'some' };
   return ofAny('all') ?? ofAny('some');
 };

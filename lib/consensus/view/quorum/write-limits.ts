@@ -9,7 +9,7 @@ import type { Shard } from './write-rules.ts';
 /** Something besides votes that writes depend on: a writer and some others, of which a number must be left. */
 interface Limit {
   /** A case of the message `verdict.no-spare`. */
-  readonly kind: 'replicas' | 'shard' | 'partition' | 'replies' | 'electable';
+  readonly kind: 'replicas' | 'shard' | 'partition' | 'replies' | 'electable' | 'majority';
   readonly nodes: readonly NodeId[];
   readonly needed: number;
 }
@@ -51,7 +51,10 @@ const limitsOf = (
   if (rules.shards !== null) return rules.shards.flatMap(ofShard);
   const { node: writer } = leader;
   const servers = QUORUM[rule].hasSentinels ? roster.learners : roster.voters;
-  return writer === null ? [] : ofShard({ writer, replicas: servers.filter((node) => node !== writer) });
+  return [
+    ...(rules.confirming === null ? [] : [{ kind: 'majority', ...rules.confirming } as const]),
+    ...(writer === null ? [] : ofShard({ writer, replicas: servers.filter((node) => node !== writer) })),
+  ];
 };
 
 const spareOf = ({ nodes, needed }: Limit, counts: (node: NodeId) => boolean): number =>

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { CLIENT_CHECK } from '#lib/model/targets/client-check.ts';
 import { ClientError, connect, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
@@ -13,9 +14,14 @@ const Problem = z.object({ code: z.number(), errmsg: z.string() });
 /** A write that fails still has `ok: 1`. */
 const Reply = z.object({ writeErrors: z.array(Problem).default([]), writeConcernError: Problem.optional() });
 
-/** Updates one document, with the default write concern of the replica set. */
+const Hello = z.object({ arbiters: z.array(z.string()).default([]) });
+/** The rest of the timeout is for the login and the error. */
+const WAITING_SHARE = 0.8;
+
+/** Updates one document, and waits until a majority has it. */
 const write: ClientRequest = async (attempt) => {
   const { target, clock } = attempt;
+  const { timeoutMs } = target.write ?? CLIENT_CHECK;
   try {
     const { run } = await openSession(await connect(attempt), target.access);
     const began = clock.mono();
@@ -24,11 +30,18 @@ const write: ClientRequest = async (attempt) => {
         update: target.write?.name ?? 'write_check',
         // An update that changes nothing wouldn't be replicated.
         updates: [{ q: { _id: 1 }, u: { $inc: { count: 1 } }, upsert: true }],
+        writeConcern: { w: 'majority', wtimeout: Math.ceil(WAITING_SHARE * timeoutMs) },
         // A blocked write would otherwise outlive its connection.
-        maxTimeMS: target.write?.timeoutMs,
+        maxTimeMS: timeoutMs,
         $db: 'quorate',
       }),
     );
+    // With an arbiter, clients don't wait for a majority unless they ask for it.
+    if (writeErrors.length === 0 && writeConcernError !== undefined) {
+      const { arbiters } = Hello.parse(await run({ hello: 1, $db: 'admin' }));
+      const error = 'writes that ask for a majority aren’t confirmed';
+      if (arbiters.length > 0) return { outcome: 'failed', isPartial: true, error };
+    }
     const problem = writeErrors[0] ?? writeConcernError;
     if (problem !== undefined) throw new MongoError(problem);
     return { durationMs: clock.mono() - began };

@@ -6,7 +6,7 @@ import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { nodesAmong } from './members.ts';
-import { hasTemporaryQueues, QUEUE_COLUMNS, queuesIn } from './queues.ts';
+import { declaredIn, hasTemporaryQueues, QUEUE_COLUMNS, queuesIn } from './queues.ts';
 import { rules } from './rules.ts';
 import { status, STATUS_PATH, statusReader } from './status.ts';
 import { vhosts } from './virtual-hosts.ts';
@@ -97,10 +97,14 @@ const nodes: Rules = {
   },
 };
 
+const declared: Rules<'declared'> = { declared: { derive: (_fields, _before, body) => declaredIn(body) } };
+
 const queues: Rules<'seesQueues'> = {
   // Without permissions on a virtual host, its queues are left out without an error.
   seesQueues: { json: '[0].vhost', map: { '~[^]*': true }, default: false },
-  groups: { derive: (_fields, _before, body) => queuesIn(body) },
+  groups: { derive: (_fields, before, body) => queuesIn(body, before.declared) },
+  // Without this field, a response that is repeated wouldn't be evaluated again, although `declared` may have changed.
+  refusal: { derive: () => null },
   unseen: { derive: (_fields, _before, body) => (hasTemporaryQueues(body) ? 'queues' : null) },
 };
 
@@ -145,6 +149,16 @@ export const rabbitmq: System = {
       timeoutMs: HANGS_MS,
       okStatus: [200],
     },
+    // From the metadata, so it also has the queues that are down.
+    declared: {
+      path: `/api/queues?disable_stats=true&columns=${QUEUE_COLUMNS.join()}`,
+      ...API,
+      parse: 'json',
+      intervalMs: 10_000,
+      timeoutMs: 5000,
+      okStatus: [200],
+      isShared: true,
+    },
     // Without the totals, RabbitMQ 4 lists a replica as online whenever its node is.
     queues: {
       path: `/api/queues?disable_stats=true&enable_queue_totals=true&columns=${QUEUE_COLUMNS.join()}`,
@@ -176,7 +190,7 @@ export const rabbitmq: System = {
     },
   },
   liveness: 'alive',
-  fields: { status, metrics, nodes, queues, vhosts },
+  fields: { status, metrics, nodes, declared, queues, vhosts },
   groups: 'queue',
   groupMajorities: 'listed',
   termKind: 'term',

@@ -86,7 +86,7 @@ void test('a calm cluster is asked for /metrics every 16 s, and one node for the
     },
   });
   const countOf = (path: string): number => asked.filter((each) => each === path).length;
-  assert.deepEqual([countOf('/metrics'), countOf('/api/queues')], [3 * 5, 8]);
+  assert.deepEqual([countOf('/metrics'), countOf('/api/queues')], [3 * 5, 2 * 8]);
 });
 
 void test('the management API lists the nodes that run, at the port of their metrics', () => {

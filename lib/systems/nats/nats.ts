@@ -9,6 +9,8 @@ import { rules } from './rules.ts';
 import { SILENT_MS, streamsIn } from './streams.ts';
 import { unheardPeers } from './unheard.ts';
 
+const OFF = 'JetStream is off';
+
 /** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
 const alone: Rules<'isAlone' | 'ownName'> = {
   isAlone: [
@@ -60,12 +62,16 @@ const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections' | 'listensA
 const raftz: Rules = {
   memberId: { json: '[*]._meta_.id' },
   leader: { json: '[*]._meta_.leader' },
+  // JetStream shuts itself down when its disk is full, and the server goes on without it.
+  nativeRole: [
+    { json: '[*]._meta_.state' },
+    { derive: (_fields, { term, nativeRole }) => (term != null || nativeRole === OFF ? OFF : null) },
+  ],
   role: {
-    json: '[*]._meta_.state',
-    map: { LEADER: 'leader', FOLLOWER: 'follower', CANDIDATE: 'candidate' },
+    field: 'nativeRole',
+    map: { LEADER: 'leader', FOLLOWER: 'follower', CANDIDATE: 'candidate', [OFF]: 'candidate' },
     mapDefault: 'unknown',
   },
-  nativeRole: { json: '[*]._meta_.state' },
   term: { json: '[*]._meta_.term' },
   termText: { field: 'term' },
   commitIndex: { json: '[*]._meta_.committed' },
@@ -94,7 +100,10 @@ const raftz: Rules = {
   },
   // An observer never stands for election.
   standby: { json: '[*]._meta_.observer', map: { true: 'unfit' }, mapDefault: null },
-  obstacle: { json: '[*]._meta_.catching_up', map: { true: 'behind' }, mapDefault: null },
+  obstacle: [
+    { field: 'nativeRole', map: { [OFF]: 'stuck' }, mapDefault: null },
+    { json: '[*]._meta_.catching_up', map: { true: 'behind' }, mapDefault: null },
+  ],
 };
 
 /**

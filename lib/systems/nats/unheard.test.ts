@@ -12,9 +12,11 @@ interface Scene {
   /** Those that run and reach each other. `n1` leads if they are a majority. */
   readonly running: readonly number[];
   readonly varz?: object;
+  /** Those whose JetStream shuts down. */
+  readonly off?: readonly number[];
 }
 
-const verdictOn = ({ listed, running, varz }: Scene): string => {
+const verdictOn = ({ listed, running, varz, off = [] }: Scene): string => {
   const all = [1, 2, 3, 4, 5];
   const hasLeader = running.length >= 3;
   const moments = simulate(nats, {
@@ -22,7 +24,7 @@ const verdictOn = ({ listed, running, varz }: Scene): string => {
     members: listed,
     endMs: 15_000,
     killed: Object.fromEntries(all.flatMap((n) => (n > listed || running.includes(n) ? [] : [[`n${n}`, 0]]))),
-    respond: responding((i, path) => {
+    respond: responding((i, path, tMs) => {
       const peerOf = (n: number) => (running.includes(n) ? { name: `n${n}`, last_seen: '1s' } : { name: '' });
       const meta = {
         id: `id${i}`,
@@ -34,7 +36,7 @@ const verdictOn = ({ listed, running, varz }: Scene): string => {
       const routes = running.filter((n) => n !== i).map((n) => ({ remote_name: `n${n}` }));
       return {
         '/varz': { server_name: `n${i}`, ...varz },
-        '/raftz': { SYS: { _meta_: meta } },
+        '/raftz': off.includes(i) && tMs > 0 ? {} : { SYS: { _meta_: meta } },
         '/routez': { num_routes: routes.length, routes },
         '/jsz': { account_details: [] },
         '/healthz': { status: 'ok' },
@@ -53,4 +55,10 @@ void test('peers that aren’t monitored count only while a server hears them', 
 
 void test('routes say nothing about servers behind a gateway', () => {
   assert.match(verdictOn({ listed: 3, running: [1, 2], varz: { gateway: { port: 7222 } } }), /4 up/);
+});
+
+void test('a server whose JetStream has shut down doesn’t count', () => {
+  const all = [1, 2, 3, 4, 5];
+  assert.match(verdictOn({ listed: 5, running: all, off: [4, 5] }), /^at-risk/);
+  assert.match(verdictOn({ listed: 5, running: all, off: all }), /^lost/);
 });

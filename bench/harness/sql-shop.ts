@@ -59,7 +59,7 @@ export const sqlClients = ({
     cluster: ([seed]) => ({
       seeds: [`${seed?.address}:3306`],
       scheme: 'https',
-      tls_config: { ca_file: ca },
+      tls_config: { ca_file: ca, server_name: 'member' },
       basic_auth: { username: 'quorate', password_file: passwordFile },
     }),
     clientPort: 3306,

@@ -44,6 +44,8 @@ const createFlowControl = () => {
 
 const NO_ID = /^[0-]*$/;
 const UNKNOWN_ADDRESS = 'AUTO';
+/** A server whose settings name no port listens here, but lists its port as 0. */
+const DEFAULT_PORT = 3306;
 
 /** Converts the variables of one server over time. @throws if it isn't a node of a Galera cluster */
 export const createStatusReader = (settings: Variables) => {
@@ -53,7 +55,9 @@ export const createStatusReader = (settings: Variables) => {
     const valueOf = (name: string): string => variables.get(`wsrep_${name}`) ?? '';
     if (valueOf('provider_name') === '') throw new Error('this server doesn’t belong to a Galera cluster');
     // Arbitrators are listed without an address.
-    const listed = valueOf('incoming_addresses').split(',');
+    const listed = valueOf('incoming_addresses')
+      .split(',')
+      .map((address) => address.replace(/:0$/, `:${DEFAULT_PORT}`));
     const own = listed[Number(valueOf('local_index'))] ?? '';
     const members = listed.filter((address) => address !== '');
     const isKnown = members.length > 0 && !members.includes(UNKNOWN_ADDRESS);

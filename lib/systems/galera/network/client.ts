@@ -12,6 +12,9 @@ const statusOf = async (rows: Rows): Promise<Variables> =>
 
 export const client: SystemClient = {
   read: inSession(async (rows) => {
+    // That setting spares queries without a real table, and our user may read no other.
+    const [[rejected] = []] = await rows('SELECT @@wsrep_reject_queries');
+    if (rejected?.startsWith('ALL') === true) throw new ClientError('failed', 'wsrep_reject_queries is set');
     // Then the read waits for the cluster. A donor, or a server under a backup, is behind on purpose.
     if ((await statusOf(rows)).get('wsrep_local_state_comment') === 'Synced')
       await rows('SET SESSION wsrep_sync_wait = 1');

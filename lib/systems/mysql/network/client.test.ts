@@ -33,6 +33,13 @@ void test('a read from Galera waits for the cluster, except at a server that is 
   }
 });
 
+void test('a server that is set to reject queries fails the read', async () => {
+  const { outcome } = await check({}, GALERA_STATUS, (sql) =>
+    sql.includes('reject') ? ['ALL', ''] : undefined,
+  );
+  assert.equal(outcome, 'failed');
+});
+
 void test('a write is committed', async () => {
   const write = { ...WRITE, name: 'ops.checks' };
   assert.deepEqual((await check({ write }, GALERA_STATUS)).writes, ['INSERT INTO `ops`.`checks`', 'COMMIT']);

@@ -16,8 +16,6 @@ const OF_THE_CHECK =
 
 export type Rows = MysqlConnection['rows'];
 
-const isUnfinished = (cause: unknown): boolean => /^HANDSHAKE_/.test(String(codeOf(cause)));
-
 /** A request that logs in over a new connection, and leaves with `COM_QUIT`. */
 export const inSession =
   (work: (rows: Rows, attempt: Attempt) => ReturnType<ClientRequest>): ClientRequest =>
@@ -52,7 +50,7 @@ export const inSession =
       const error = String(described.error).slice(0, 200);
       const refusal = refusalOfMysql(described);
       if (refusal !== null) attempts.refused(name, refusal, clock.mono());
-      if (refusal !== null || isUnfinished(cause) || OF_THE_CHECK.test(code))
+      if (refusal !== null || code.startsWith('HANDSHAKE_') || OF_THE_CHECK.test(code))
         throw new ClientError('denied', error);
       if (TAKES_NO_CLIENTS.test(code)) return { outcome: 'unreachable', isTurnedAway: true, error };
       // Errors of sockets have negative numbers.

@@ -3,7 +3,7 @@ import type { Attempt } from '#lib/probes/client-attempt.ts';
 
 const TABLE = 'quorate.write_check';
 
-/** Needs no privileges. Servers that reject queries still answer one without a table. */
+/** Needs no privileges. */
 export const READ = 'SELECT 1 FROM information_schema.ENGINES LIMIT 1';
 
 /** Overwrites one row. A statement that changes nothing wouldn't be replicated. */

@@ -1,0 +1,12 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { GALERA_STATUS } from '../mysql/testdata/server.ts';
+
+import { createStatusReader } from './status.ts';
+
+void test('a server that lists its port as 0 has the default one', () => {
+  const variables = { ...GALERA_STATUS, wsrep_incoming_addresses: '10.0.0.1:0,10.0.0.2:3310' };
+  const { members } = createStatusReader(new Map())(new Map(Object.entries(variables)), 0);
+  assert.deepEqual(members, ['10.0.0.1:3306', '10.0.0.2:3310']);
+});

@@ -39,6 +39,7 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   },
   galera: {
     left: `An open connection. ${UNRESOLVED}`,
+    written: 'one row of `quorate.write_check`, and an entry in the binary log for each write.',
     seen: '10.11',
   },
   kafka: {
@@ -62,8 +63,16 @@ export const TRACES: Readonly<Record<string, Traces>> = {
       'the database `quorate` with one document. An oplog entry and three lines in the primary’s log for each write.',
     seen: '8.3',
   },
-  'mysql-group-replication': { left: `Two open connections. ${UNRESOLVED}`, seen: '9.6' },
-  nats: { left: NO_LINES, seen: '2.9' },
+  'mysql-group-replication': {
+    left: `Two open connections. ${UNRESOLVED}`,
+    written: 'one row of `quorate.write_check`, and an entry in the binary log for each write.',
+    seen: '9.6',
+  },
+  nats: {
+    left: `${NO_LINES} An API advisory for each client check.`,
+    written: 'the stream `quorate-write-check` with one message.',
+    seen: '2.15',
+  },
   nomad: {
     left: NO_LINES,
     written: 'the variable `quorate/write-check`, and an entry in the Raft log for each write.',
@@ -76,7 +85,11 @@ export const TRACES: Readonly<Record<string, Traces>> = {
     seen: '3.0 with PostgreSQL 15',
   },
   paxos: OWN_SERVICE,
-  rabbitmq: { left: `${NO_LINES} No AMQP connection.`, seen: '3.10, 4.2' },
+  rabbitmq: {
+    left: 'With a login, three log lines for each client check: 18 a minute.',
+    written: 'the queue `quorate-write-check` with one message, and three log lines for each write.',
+    seen: '4.2',
+  },
   raft: OWN_SERVICE,
   redis: {
     left: `${NO_LINES} A new connection for each request. A refused \`CONFIG GET\` counts in \`ACL LOG\`.`,

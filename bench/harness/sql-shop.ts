@@ -26,7 +26,7 @@ export const WRITE_CHECK = [
   `CREATE USER IF NOT EXISTS ${WRITER.username} IDENTIFIED BY '${WRITER.password}' ${LIMIT}`,
   'CREATE DATABASE IF NOT EXISTS quorate',
   'CREATE TABLE IF NOT EXISTS quorate.write_check (id INT PRIMARY KEY, written_at DATETIME(6))',
-  `GRANT INSERT, UPDATE ON quorate.write_check TO ${WRITER.username}`,
+  `GRANT SELECT, INSERT, UPDATE ON quorate.write_check TO ${WRITER.username}`,
 ];
 
 export const passwordOfQuorate = (password: string): string =>

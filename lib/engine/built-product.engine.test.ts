@@ -108,9 +108,12 @@ for (const name of new Set([...protocols, ...CHECKS.map((check) => check.name)])
 
 for (const [name, { system }] of Object.entries(WRITERS))
   test(`the built product writes to ${system}`, async () => {
-    await eventually('a write is confirmed', async () => {
-      assert.equal((await product.get<ClusterDto>(`/api/clusters/${name}`)).basis?.kind, 'written');
-      return true;
+    // The first write may be sent before anything is known about the server.
+    const times = new Set<unknown>();
+    await eventually('two writes are confirmed', async () => {
+      const { basis } = await product.get<ClusterDto>(`/api/clusters/${name}`);
+      assert.equal(basis?.kind, 'written');
+      return times.add(basis?.durationMs).size > 1;
     });
   });
 

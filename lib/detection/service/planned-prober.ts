@@ -10,6 +10,7 @@ import { WrongPortGuard } from '#lib/probes/greetings/wrong-port.ts';
 import { HostConfirmation, withConfirmation } from '#lib/probes/host-confirmation.ts';
 import { queueOf } from '#lib/probes/member-queue.ts';
 import { provisionalTimeout } from '#lib/probes/probe-result.ts';
+import { systemOf } from '#lib/systems/registry.ts';
 import { createProber, createQueuedProber } from '#lib/systems/service/probers.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { socketOf } from '#lib/systems/service/socket-of.ts';
@@ -79,12 +80,17 @@ const createUnguarded = (target: ProbeTarget, options: PlannedProberOptions): Pr
   });
 };
 
+/** A client check speaks the protocol of its system, if that has one of its own. */
+const protocolOf = (target: ProbeTarget): string => {
+  if (target.kind !== 'client') return target.kind === 'wire' ? target.protocol : target.kind;
+  const endpoints = Object.values(systemOf(target.system)?.endpoints ?? {});
+  return endpoints.find((endpoint) => 'protocol' in endpoint)?.protocol ?? target.kind;
+};
+
 /** Creates the prober of an endpoint in the plan. One that feeds the failure detector gathers more evidence. */
 export const createPlannedProber = (target: ProbeTarget, options: PlannedProberOptions): Prober => {
   const prober = createUnguarded(target, options);
   const server = isPortCheck(target) ? null : serverOf(target, options);
   if (server === null) return prober;
-  const request = target.kind === 'client' ? (target.fallback ?? target) : target;
-  const protocol = request.kind === 'wire' ? request.protocol : request.kind;
-  return new WrongPortGuard(prober, { ...server, protocol, clock: options.clock });
+  return new WrongPortGuard(prober, { ...server, protocol: protocolOf(target), clock: options.clock });
 };

@@ -12,6 +12,7 @@ export const REFUSALS = {
   saving: 'writer',
   loading: 'writer',
   readonly: 'writer',
+  commits: 'writer',
   blocked: 'writer',
   leaderless: 'writer',
   clusterdown: 'writer',

@@ -60,10 +60,12 @@ export const createStatusReader = (settings: Variables) => {
       .map((address) => address.replace(/:0$/, `:${DEFAULT_PORT}`));
     const own = listed[Number(valueOf('local_index'))] ?? '';
     const members = listed.filter((address) => address !== '');
-    const isKnown = members.length > 0 && !members.includes(UNKNOWN_ADDRESS);
     const isPrimary = valueOf('cluster_status') === 'Primary';
     const id = valueOf('cluster_state_uuid');
     const size = Number(valueOf('cluster_size'));
+    // After a state transfer, MariaDB may keep the list of an earlier view, in which its index means another server.
+    const isOutdated = isPrimary && listed.length !== size;
+    const isKnown = members.length > 0 && !members.includes(UNKNOWN_ADDRESS) && !isOutdated;
     const pausedMs = Number(valueOf('flow_control_paused_ns')) / 1e6;
     return {
       address: isKnown && own !== '' ? own : null,

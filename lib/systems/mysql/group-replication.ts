@@ -5,10 +5,13 @@ import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
 
+/** Commits are in order, so one that waits for the disk holds up all others. */
+const STALLED_MS = 4000;
+
 const OUTSIDE = { blocked: 'candidate', OFFLINE: 'candidate', ERROR: 'candidate' } as const;
 
 /** A server's own status: see `group-status.ts`. */
-const status: Rules = {
+const status: Rules<'isCommitting' | 'waitingSince'> = {
   memberId: { json: 'address' },
   groupId: { json: 'group' },
   nativeRole: { json: 'state' },
@@ -29,7 +32,22 @@ const status: Rules = {
   appliedIndex: { json: 'position' },
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
-  refusal: { strings: 'alarms[*]', match: '(but read-only)$', as: 'readonly' },
+  isCommitting: { json: 'isCommitting' },
+  waitingSince: {
+    derive: ({ isCommitting, appliedIndex }, before) => {
+      if (isCommitting !== true) return null;
+      return (appliedIndex === before.appliedIndex ? before.waitingSince : null) ?? before.observedAt ?? null;
+    },
+  },
+  refusal: [
+    {
+      derive: ({ waitingSince }, { observedAt }) =>
+        typeof waitingSince === 'number' && Number(observedAt) - waitingSince >= STALLED_MS
+          ? 'commits'
+          : null,
+    },
+    { strings: 'alarms[*]', match: '(but read-only)$', as: 'readonly' },
+  ],
   peers: { peers: { json: 'members[*]' }, fields: { id: { json: 'address' }, up: { json: 'isUp' } } },
   members: { members: 'members[*]', fields: { id: { json: 'address' }, urls: { json: 'address' } } },
   denial: { json: 'denial' },

@@ -16,6 +16,8 @@ export interface GroupStatus {
   readonly unreachable: number;
   /** How many transactions of the group it has committed. */
   readonly position: string;
+  /** Whether the group has accepted a transaction that this server has yet to commit. */
+  readonly isCommitting: boolean;
   readonly alarms: readonly string[];
 }
 
@@ -24,7 +26,8 @@ type Row = readonly string[];
 /** Needs no privileges. */
 export const SERVER_QUERY = `SELECT @@server_uuid, @@group_replication_group_name,
   @@group_replication_single_primary_mode, @@GLOBAL.read_only, @@GLOBAL.gtid_executed`;
-export const MEMBERS_QUERY = `SELECT MEMBER_ID, MEMBER_HOST, MEMBER_PORT, MEMBER_STATE, MEMBER_ROLE, VIEW_ID
+export const MEMBERS_QUERY = `SELECT MEMBER_ID, MEMBER_HOST, MEMBER_PORT, MEMBER_STATE, MEMBER_ROLE, VIEW_ID,
+    NOT GTID_SUBSET(LAST_CONFLICT_FREE_TRANSACTION, @@GLOBAL.gtid_executed)
   FROM performance_schema.replication_group_members
   LEFT JOIN performance_schema.replication_group_member_stats USING (MEMBER_ID)`;
 
@@ -50,14 +53,24 @@ interface Member {
   readonly state: string;
   readonly role: string;
   readonly view: string;
+  readonly isCommitting: boolean;
 }
 
-const memberOf = ([id = '', host = '', port = '', state = '', role = '', view = '']: Row): Member => ({
+const memberOf = ([
+  id = '',
+  host = '',
+  port = '',
+  state = '',
+  role = '',
+  view = '',
+  committing,
+]: Row): Member => ({
   id,
   address: host === '' ? null : `${host.includes(':') ? `[${host}]` : host}:${port}`,
   state,
   role,
   view,
+  isCommitting: committing === '1',
 });
 
 /** Converts the rows of both queries. @throws if the server has no group */
@@ -84,6 +97,7 @@ export const groupStatusOf = ([server = []]: readonly Row[], rows: readonly Row[
     size: isMember ? all.length : null,
     unreachable: all.length - all.filter(isUp).length,
     position: String(countIn(gtids, group)),
+    isCommitting: own.state === 'ONLINE' && own.isCommitting,
     alarms:
       !isMember && readOnly === '0'
         ? [`${own.address ?? 'a server'} accepts writes outside of the group`]

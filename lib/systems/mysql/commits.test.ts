@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import type { Ms } from '#lib/model/time.ts';
+
+import { responding } from '../testdata/responses.ts';
+import { simulate } from '../testdata/simulate.ts';
+
+import { mysqlGroupReplication } from './group-replication.ts';
+import { groupStatusOf } from './group-status.ts';
+
+/** @param committed how many transactions the only server has committed, while one more is always under way */
+const verdictOn = (committed: (tMs: Ms) => number): string => {
+  const moments = simulate(mysqlGroupReplication, {
+    port: 3306,
+    members: 1,
+    endMs: 8000,
+    respond: responding((_i, _request, tMs) =>
+      groupStatusOf(
+        [['a', 'g', '1', '0', `g:1-${committed(tMs)}`]],
+        [['a', '10.77.0.1', '3306', 'ONLINE', 'PRIMARY', '1:1', '1']],
+      ),
+    ),
+  });
+  const { level, sentence } = moments.at(-1)?.cluster.status ?? assert.fail();
+  return `${level} ${sentence.params.reason ?? ''}`.trim();
+};
+
+void test('a primary that finishes no commit accepts no writes, unlike one that is only busy', () => {
+  assert.equal(
+    verdictOn((tMs) => 1e6 + Math.round(Math.min(0, tMs))),
+    'lost commits',
+  );
+  assert.equal(
+    verdictOn((tMs) => 1e6 + Math.round(tMs)),
+    'healthy',
+  );
+});

@@ -48,11 +48,12 @@ export const sqlClients = ({
 }: Secrets): Pick<SecuredSystem, 'cluster' | 'clientPort' | 'holdConnection'> & {
   readonly insert: (member: Member, signal: AbortSignal) => Promise<unknown>;
 } => {
+  const ssl = { ca: readFileSync(ca, 'utf8') };
   const asApp = ({ address }: Member): ConnectionOptions => ({
     host: address,
     user: 'app',
     password: 'app',
-    ssl: { ca: readFileSync(ca, 'utf8') },
+    ssl,
     connectTimeout: WRITE_MS,
   });
   return {
@@ -64,7 +65,7 @@ export const sqlClients = ({
     }),
     clientPort: 3306,
     holdConnection: async (member, signal) => {
-      const connection = await createConnection(asApp(member));
+      const connection = await createConnection({ ...asApp(member), connectTimeout: 0 });
       await Promise.race([once(connection, 'error'), signal.aborted || once(signal, 'abort')]);
       await connection.end();
     },

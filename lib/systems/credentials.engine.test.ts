@@ -23,6 +23,8 @@ import { openAddedTargets } from '#lib/targets/added-targets.ts';
 import { accessOf, settingsOf } from '#lib/targets/credentials.ts';
 import { parseAddress, probeAddress } from '#lib/targets/probe-address.ts';
 
+import { serveNats } from './nats/testdata/server.ts';
+import { serveAmqp } from './rabbitmq/testdata/server.ts';
 import { systemOf, SYSTEMS } from './registry.ts';
 import { probeOnce } from './service/probe-once.ts';
 import type { System } from './system.ts';
@@ -40,6 +42,8 @@ const FORMS: Readonly<Record<string, (secret: string) => string>> = {
   PLAIN: (secret) => `\0quorate\0${secret}`,
   OAUTHBEARER: (secret) => `\x01auth=Bearer ${secret}\x01`,
   AuthKey: (secret) => `AuthKey\xd9${String.fromCharCode(secret.length)}${secret}`,
+  'NATS password': (secret) => `"user":"quorate","pass":"${secret}"`,
+  'PLAIN without user': (secret) => `\0\0${secret}`,
   'PostgreSQL password': (secret) => `p\0\0\0${String.fromCharCode(secret.length + 5)}${secret}\0`,
 };
 
@@ -66,7 +70,11 @@ const EXPECTED: Readonly<Record<string, Row>> = {
   nomad: ['http', [], ['Bearer']],
   patroni: ['http', [], []],
   paxos: ['http', ['Basic'], ['Bearer']],
-  rabbitmq: ['http', ['Basic at 15672'], ['Bearer at 15672']],
+  rabbitmq: [
+    'http',
+    ['Basic at 15672', 'PLAIN at the AMQP port'],
+    ['Bearer at 15672', 'PLAIN without user at the AMQP port'],
+  ],
   raft: ['http', ['Basic'], ['Bearer']],
   redis: ['redis', ['AUTH with user'], ['AUTH']],
   'redis-cluster': ['redis', ['AUTH with user'], ['AUTH']],
@@ -112,9 +120,11 @@ const startMember = async (
   const secret = newSecret();
   const own = await record(await start(secret));
   const database = await record(await SERVERS.postgresql());
+  const nats = await record((await serveNats()).port);
+  const amqp = await record((await serveAmqp()).port);
   const http = await startOthers();
   const fixed = { 8080: await record(http), 15_672: await record(http) };
-  const taps = new Map([own, database].map((tap) => [tap.port, tap]));
+  const taps = new Map([own, database, nats, amqp].map((tap) => [tap.port, tap]));
   for (const [port, tap] of Object.entries(fixed)) taps.set(Number(port), tap);
   const direct = createConnector();
   const connector: Connector = {
@@ -122,11 +132,17 @@ const startMember = async (
     tcp: (host, port, ...rest) =>
       direct.tcp(host, taps.get(port)?.port ?? assert.fail(`port ${port}`), ...rest),
   };
-  const placeOf = (port: number): string =>
-    port === own.port ? '' : ` at ${port === database.port ? 'the database' : port}`;
+  const names = {
+    [database.port]: 'the database',
+    [nats.port]: 'the client port',
+    [amqp.port]: 'the AMQP port',
+  };
+  const placeOf = (port: number): string => (port === own.port ? '' : ` at ${names[port] ?? port}`);
   return {
     address: `127.0.0.1:${own.port}`,
     databaseAddress: `127.0.0.1:${database.port}`,
+    natsPort: nats.port,
+    amqpAddress: `127.0.0.1:${amqp.port}`,
     connector,
     credentials: kind === 'token' ? { token: secret } : { username: 'quorate', password: secret },
     forms: (of: string = secret): string[] =>
@@ -148,9 +164,13 @@ const querySeeds = async (config: Config, { connector }: Member): Promise<void> 
 };
 
 /** The probes of a member, whatever it may report and lack. */
-const probesOf = (config: Config, { address, databaseAddress }: Member, { clients }: System): ProbeSpec[] => {
+const probesOf = (
+  config: Config,
+  { address, databaseAddress, natsPort }: Member,
+  { clients }: System,
+): ProbeSpec[] => {
   const clientAddresses = [`${clients?.hasOwnLogin === true ? databaseAddress : address} ${address} 1`];
-  const known = { clientAddresses, memberId: '1', setting: 'a', saveSetting: 'b' };
+  const known = { clientAddresses, clientPort: natsPort, memberId: '1', setting: 'a', saveSetting: 'b' };
   const circumstances: Circumstances = {
     discovered: new Map(),
     pushed: new Map(),
@@ -197,8 +217,12 @@ const requestAll = async (
     system: id,
     ...settingsOf(credentials),
     ...(clients?.write && { write_check: clients.write === 'request' ? { path: '/write' } : {} }),
+    ...(id === 'rabbitmq' && { write_check: { address: member.amqpAddress } }),
     ...(clients?.hasOwnLogin && {
-      postgresql: settingsOf({ username: 'quorate', password: databasePassword }),
+      [id === 'nats' ? 'nats' : 'postgresql']: settingsOf({
+        username: 'quorate',
+        password: databasePassword,
+      }),
     }),
   };
   const listed = configOf({ ...cluster, members: [{ address }] });
@@ -209,9 +233,9 @@ const requestAll = async (
       probesOf(config, member, system).map((probe) => [probe.key.split('/').at(-1) ?? '', probe] as const),
     ),
   );
-  const checks = [clients?.hasRead && CLIENT_ENDPOINT, clients?.write && WRITE_ENDPOINT].flatMap(
-    (name) => name ?? [],
-  );
+  // RabbitMQ is read only at its usual port, with the same login as for the write.
+  const hasRead = id === 'rabbitmq' ? undefined : clients?.hasRead;
+  const checks = [hasRead && CLIENT_ENDPOINT, clients?.write && WRITE_ENDPOINT].flatMap((name) => name ?? []);
   assert.deepEqual(
     [...Object.keys(system.endpoints), ...checks].filter((name) => !probes.has(name)),
     [],
@@ -244,7 +268,9 @@ for (const system of SYSTEMS) {
       assert.deepEqual(member.forms(), expected, kind);
       assert.deepEqual(
         member.forms(databasePassword),
-        system.clients?.hasOwnLogin === true ? ['PostgreSQL password at the database'] : [],
+        { patroni: ['PostgreSQL password at the database'], nats: ['NATS password at the client port'] }[
+          id
+        ] ?? [],
       );
     }
   });

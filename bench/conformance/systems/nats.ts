@@ -47,7 +47,11 @@ export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }
     ];
     return writeFile(`${shared}/users.conf`, `users: ${JSON.stringify(users)}`);
   };
-  const connectTo = (at: readonly Member[], user: 'app' | 'admin'): Promise<NatsConnection> =>
+  const connectTo = (
+    at: readonly Member[],
+    user: 'app' | 'admin',
+    timeout = WRITE_MS,
+  ): Promise<NatsConnection> =>
     connect({
       servers: at.map(({ address }) => `${address}:4222`),
       noRandomize: true,
@@ -55,7 +59,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }
       pass: user,
       tls: { caFile: ca },
       reconnect: false,
-      timeout: WRITE_MS,
+      timeout,
     });
   /** The name of a removed server is barred for five minutes. */
   const added = new Set<Member>();
@@ -126,7 +130,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }
       return streams.some(({ name, cluster }) => name === 'orders' && cluster?.leader === nameOf(member));
     },
     holdConnection: async (member, signal) => {
-      const client = await connectTo([member], 'app');
+      const client = await connectTo([member], 'app', 60_000);
       await Promise.race([client.closed(), signal.aborted || once(signal, 'abort')]);
       await client.close();
     },

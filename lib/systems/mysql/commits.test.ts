@@ -9,8 +9,8 @@ import { simulate } from '../testdata/simulate.ts';
 import { mysqlGroupReplication } from './group-replication.ts';
 import { groupStatusOf } from './group-status.ts';
 
-/** @param committed how many transactions the only server has committed, while one more is always under way */
-const verdictOn = (committed: (tMs: Ms) => number): string => {
+/** @param committed how many transactions the only server has committed, while `waiting` more are under way */
+const verdictOn = (committed: (tMs: Ms) => number, waiting = 1): string => {
   const moments = simulate(mysqlGroupReplication, {
     port: 3306,
     members: 1,
@@ -18,7 +18,7 @@ const verdictOn = (committed: (tMs: Ms) => number): string => {
     respond: responding((_i, _request, tMs) =>
       groupStatusOf(
         [['a', 'g', '1', '0', `g:1-${committed(tMs)}`]],
-        [['a', '10.77.0.1', '3306', 'ONLINE', 'PRIMARY', '1:1', '1']],
+        [['a', '10.77.0.1', '3306', 'ONLINE', 'PRIMARY', '1:1', `g:${committed(tMs) + waiting}`]],
       ),
     ),
   });
@@ -26,13 +26,17 @@ const verdictOn = (committed: (tMs: Ms) => number): string => {
   return `${level} ${sentence.params.reason ?? ''}`.trim();
 };
 
-void test('a primary that finishes no commit accepts no writes, unlike one that is only busy', () => {
+void test('a primary that finishes no commit accepts no writes, unlike one that is busy or idle', () => {
   assert.equal(
     verdictOn((tMs) => 1e6 + Math.round(Math.min(0, tMs))),
     'lost commits',
   );
   assert.equal(
     verdictOn((tMs) => 1e6 + Math.round(tMs)),
+    'healthy',
+  );
+  assert.equal(
+    verdictOn(() => 7, 0),
     'healthy',
   );
 });

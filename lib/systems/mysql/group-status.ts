@@ -27,25 +27,29 @@ type Row = readonly string[];
 export const SERVER_QUERY = `SELECT @@server_uuid, @@group_replication_group_name,
   @@group_replication_single_primary_mode, @@GLOBAL.read_only, @@GLOBAL.gtid_executed`;
 export const MEMBERS_QUERY = `SELECT MEMBER_ID, MEMBER_HOST, MEMBER_PORT, MEMBER_STATE, MEMBER_ROLE, VIEW_ID,
-    NOT GTID_SUBSET(LAST_CONFLICT_FREE_TRANSACTION, @@GLOBAL.gtid_executed)
+    LAST_CONFLICT_FREE_TRANSACTION
   FROM performance_schema.replication_group_members
   LEFT JOIN performance_schema.replication_group_member_stats USING (MEMBER_ID)`;
 
 const INTERVAL = /^(\d+)(?:-(\d+))?$/;
 
-/** How many transactions of a group are in a set such as `UUID:1-7:1000001-1000004,UUID:1-3`. */
-const countIn = (gtids: string, group: string): bigint => {
-  let count = 0n;
-  for (const set of gtids.split(',')) {
+type Interval = readonly [first: bigint, last: bigint];
+
+/** The transactions of a group in a set such as `UUID:1-7:1000001-1000004,UUID:1-3`. */
+const intervalsIn = (gtids: string, group: string): Interval[] =>
+  gtids.split(',').flatMap((set) => {
     const [uuid = '', ...parts] = set.trim().toLowerCase().split(':');
-    if (uuid !== group.toLowerCase()) continue;
-    for (const part of parts) {
+    if (uuid !== group.toLowerCase()) return [];
+    return parts.flatMap((part): Interval[] => {
       const [, first, last = first] = INTERVAL.exec(part) ?? []; // others are tags
-      if (first !== undefined && last !== undefined) count += BigInt(last) - BigInt(first) + 1n;
-    }
-  }
-  return count;
-};
+      return first === undefined || last === undefined ? [] : [[BigInt(first), BigInt(last)]];
+    });
+  });
+
+const lacks = (executed: readonly Interval[], group: string, gtid: string): boolean =>
+  intervalsIn(gtid, group).some(
+    ([n]) => n > 0n && !executed.some(([first, last]) => first <= n && n <= last),
+  );
 
 interface Member {
   readonly id: string;
@@ -53,7 +57,8 @@ interface Member {
   readonly state: string;
   readonly role: string;
   readonly view: string;
-  readonly isCommitting: boolean;
+  /** The last transaction that it has certified. */
+  readonly certified: string;
 }
 
 const memberOf = ([
@@ -63,14 +68,14 @@ const memberOf = ([
   state = '',
   role = '',
   view = '',
-  committing,
+  certified = '',
 ]: Row): Member => ({
   id,
   address: host === '' ? null : `${host.includes(':') ? `[${host}]` : host}:${port}`,
   state,
   role,
   view,
-  isCommitting: committing === '1',
+  certified,
 });
 
 /** Converts the rows of both queries. @throws if the server has no group */
@@ -82,6 +87,7 @@ export const groupStatusOf = ([server = []]: readonly Row[], rows: readonly Row[
   const isMember = own.state !== 'OFFLINE' && own.state !== 'ERROR';
   const isUp = ({ state }: Member): boolean => state !== 'UNREACHABLE';
   const isBlocked = 2 * all.filter(isUp).length <= all.length;
+  const executed = intervalsIn(gtids, group);
   const isSinglePrimary = singlePrimary === '1';
   const primary = all.find(({ state, role }) => state === 'ONLINE' && role === 'PRIMARY');
   return {
@@ -96,8 +102,8 @@ export const groupStatusOf = ([server = []]: readonly Row[], rows: readonly Row[
       : null,
     size: isMember ? all.length : null,
     unreachable: all.length - all.filter(isUp).length,
-    position: String(countIn(gtids, group)),
-    isCommitting: own.state === 'ONLINE' && own.isCommitting,
+    position: String(executed.reduce((count, [first, last]) => count + last - first + 1n, 0n)),
+    isCommitting: own.state === 'ONLINE' && lacks(executed, group, own.certified),
     alarms:
       !isMember && readOnly === '0'
         ? [`${own.address ?? 'a server'} accepts writes outside of the group`]

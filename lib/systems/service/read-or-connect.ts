@@ -1,5 +1,7 @@
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
+import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
 
 import { NotPermitted } from './client-errors.ts';
 
@@ -8,20 +10,29 @@ const READ = 'the read check';
 /**
  * A read for a port that gets no heartbeats. The server logs each denial, so a denied read is repeated ever more rarely.
  * @param connectOnly shows in between, without a login, that the port takes connections
+ * @param isOwnLogin whether the login was given for this port, so that its refusal is worth a warning
  */
 export const readOrConnect =
-  (read: ClientRequest, connectOnly: ClientRequest): ClientRequest =>
+  (read: ClientRequest, connectOnly: ClientRequest, isOwnLogin: boolean): ClientRequest =>
   async (attempt) => {
     const { target, clock, connector } = attempt;
     const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
     const standing = attempts.standing(READ, clock.mono());
-    if (standing !== null) return { ...(await connectOnly(attempt)), did: 'connect', error: standing.error };
+    const resultOf = ({ kind, error }: Refusal): Partial<ClientResult> => ({
+      did: 'connect',
+      error,
+      ...(isOwnLogin && kind === 'login' && { isLoginRefused: true }),
+    });
+    if (standing !== null) return { ...(await connectOnly(attempt)), ...resultOf(standing) };
     try {
       return await read(attempt);
     } catch (cause) {
       if (!(cause instanceof LoginRefused || cause instanceof NotPermitted)) throw cause;
-      const kind = cause instanceof LoginRefused ? 'login' : 'permission';
-      attempts.refused(READ, { kind, error: cause.message }, clock.mono());
-      return { did: 'connect', error: cause.message };
+      const refusal: Refusal = {
+        kind: cause instanceof LoginRefused ? 'login' : 'permission',
+        error: cause.message,
+      };
+      attempts.refused(READ, refusal, clock.mono());
+      return resultOf(refusal);
     }
   };

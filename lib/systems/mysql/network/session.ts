@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 
 import { codeOf } from '#lib/model/code-of.ts';
-import { ClientError } from '#lib/probes/client-attempt.ts';
+import { ClientError, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 
 import { connectMysql } from './connection.ts';
@@ -49,6 +49,7 @@ export const inSession =
       const described = describe(cause);
       const error = String(described.error).slice(0, 200);
       const refusal = refusalOfMysql(described);
+      if (refusal?.kind === 'login') throw new LoginRefused(error);
       if (refusal !== null) attempts.refused(name, refusal, clock.mono());
       if (refusal !== null || code.startsWith('HANDSHAKE_') || OF_THE_CHECK.test(code))
         throw new ClientError('denied', error);

@@ -48,12 +48,12 @@ void test('a refused login isn’t repeated at once', async () => {
   const connector = createConnector();
   const clock = { wall: () => 0, mono: () => 0 };
   for (let i = 0; i < 3; i += 1) {
-    const { outcome, did, error } = await checkOnce(
+    const { outcome, did, isLoginRefused } = await checkOnce(
       { system: 'nats', port, access: as('a:b') },
       clock,
       connector,
     );
-    assert.deepEqual([outcome, did, error], ['ok', 'connect', 'Authorization Violation']);
+    assert.deepEqual([outcome, did, isLoginRefused], ['ok', 'connect', true]);
   }
   assert.deepEqual(
     logins.map(({ user, pass }) => [user, pass]),

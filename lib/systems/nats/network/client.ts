@@ -134,6 +134,6 @@ const connectOnly: ClientRequest = async (attempt) => {
 };
 
 export const client: SystemClient = {
-  read: unlessTurnedAway(readOrConnect(read, connectOnly)),
+  read: unlessTurnedAway(readOrConnect(read, connectOnly, true)),
   write: unlessTurnedAway(write),
 };

@@ -53,6 +53,6 @@ const write: ClientRequest = async (attempt) => {
 };
 
 export const client: SystemClient = {
-  read: unlessTurnedAway(readOrConnect(read, connectOnly)),
+  read: unlessTurnedAway(readOrConnect(read, connectOnly, false)),
   write: unlessTurnedAway(write),
 };

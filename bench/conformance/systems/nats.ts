@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { connect as connectTcp } from 'node:net';
+import { connect as connectTls, createSecureContext } from 'node:tls';
 
 import { connect } from '@nats-io/transport-node';
 import type { NatsConnection } from '@nats-io/transport-node';
@@ -19,6 +21,7 @@ const Stream = z.object({
   cluster: z.object({ leader: z.string().optional() }).optional(),
 });
 const Jsz = z.object({ account_details: z.array(z.object({ stream_detail: z.array(Stream).default([]) })) });
+const secureContext = createSecureContext({ ecdhCurve: 'X25519' }); // the cheapest handshake
 const STREAM = 'quorate-write-check';
 
 /** A user who may only publish to these subjects, and get the replies. */
@@ -47,11 +50,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }
     ];
     return writeFile(`${shared}/users.conf`, `users: ${JSON.stringify(users)}`);
   };
-  const connectTo = (
-    at: readonly Member[],
-    user: 'app' | 'admin',
-    timeout = WRITE_MS,
-  ): Promise<NatsConnection> =>
+  const connectTo = (at: readonly Member[], user: 'app' | 'admin'): Promise<NatsConnection> =>
     connect({
       servers: at.map(({ address }) => `${address}:4222`),
       noRandomize: true,
@@ -59,7 +58,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }
       pass: user,
       tls: { caFile: ca },
       reconnect: false,
-      timeout,
+      timeout: WRITE_MS,
     });
   /** The name of a removed server is barred for five minutes. */
   const added = new Set<Member>();
@@ -129,10 +128,16 @@ export const secured: Secured = ({ ca, cert, key, passwordFile, folder: shared }
       const streams = Jsz.parse(JSON.parse(jsz)).account_details.flatMap((each) => each.stream_detail);
       return streams.some(({ name, cluster }) => name === 'orders' && cluster?.leader === nameOf(member));
     },
-    holdConnection: async (member, signal) => {
-      const client = await connectTo([member], 'app', 60_000);
-      await Promise.race([client.closed(), signal.aborted || once(signal, 'abort')]);
-      await client.close();
+    // Hundreds of the library's clients would keep this process busy.
+    holdConnection: async ({ address: host }, signal) => {
+      const socket = connectTcp({ host, port: 4222, signal });
+      await once(socket, 'data');
+      const secure = connectTls({ socket, secureContext, rejectUnauthorized: false });
+      secure.write('CONNECT {"user":"app","pass":"app","verbose":false}\r\n');
+      await once(
+        secure.on('data', () => secure.write('PONG\r\n')),
+        'close',
+      );
     },
     write: (running) => request(running, 'app', 'orders', { VALUE }),
     clientPort: 4222,

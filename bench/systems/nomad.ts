@@ -1,28 +1,12 @@
-import { writeFile } from 'node:fs/promises';
-
+import { NOMAD, nomadCommand } from '../harness/nomad.ts';
 import type { RealSystem } from '../real/system.ts';
-
-const NOMAD = process.env.NOMAD ?? '/usr/bin/nomad';
 
 export const system: RealSystem = {
   id: 'nomad',
   needs: { [NOMAD]: 'the program of conda-forge’s package nomad in NOMAD' },
   version: [NOMAD, 'version'],
   members: ['nomad1', 'nomad2', 'nomad3'],
-  programs: async ({ name, address, folder }, all) => {
-    const settings = {
-      name,
-      data_dir: `${folder}/data`,
-      bind_addr: address,
-      server: {
-        enabled: true,
-        bootstrap_expect: all.length,
-        server_join: { retry_join: all.map((member) => member.address), retry_interval: '1s' },
-      },
-    };
-    await writeFile(`${folder}/nomad.json`, JSON.stringify(settings));
-    return [[NOMAD, 'agent', `-config=${folder}/nomad.json`]];
-  },
+  programs: (member, all) => [nomadCommand(member, all)],
   aheadMs: 1500, // a new leader first catches up
   cluster: (all) => ({ seeds: all.slice(-1).map(({ address }) => `${address}:4646`) }),
   ask: async ({ address }, all, signal) => {

@@ -1,0 +1,109 @@
+import { pbkdf2Sync, randomBytes, randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+
+import { IS_ELASTIC, SEARCH_NEEDS, SEARCH_VERSION, searchCommand } from '../../harness/elasticsearch.ts';
+import { eventually } from '../../harness/wait.ts';
+import { run, VALUE, WRITE_MS, WRITER } from '../../real/secured-system.ts';
+import type { Secured } from '../../real/secured-system.ts';
+import type { Member } from '../../real/system.ts';
+
+/** OpenSearch has TLS and logins only with a plugin that conda-forge's build lacks. */
+const SCHEME = IS_ELASTIC ? 'https' : 'http';
+
+const ROLES = {
+  quorate: { cluster: ['monitor'] },
+  writer: { indices: [{ names: ['quorate-write-check'], privileges: ['create_index', 'read', 'index'] }] },
+};
+
+const SECURITY = {
+  'xpack.security.enabled': true,
+  ...Object.fromEntries(
+    ['http', 'transport'].flatMap((layer) =>
+      Object.entries({
+        enabled: true,
+        key: 'key.pem',
+        certificate: 'cert.pem',
+        certificate_authorities: 'ca.pem',
+      }).map(([key, value]) => [`xpack.security.${layer}.ssl.${key}`, value]),
+    ),
+  ),
+};
+
+/** As in Elasticsearch's file `users`. */
+const hashOf = (password: string): string => {
+  const salt = randomBytes(32);
+  const hash = pbkdf2Sync(password, salt, 10_000, 32, 'sha512');
+  return `{PBKDF2}10000$${salt.toString('base64')}$${hash.toString('base64')}`;
+};
+
+export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
+  const admin = randomUUID();
+  const call = (
+    [at]: readonly Member[],
+    line: string,
+    body?: object,
+    timeoutMs?: number,
+  ): Promise<string> => {
+    const [method = '', path] = line.split(' ');
+    const login = IS_ELASTIC ? ['--cacert', ca, '--user', `admin:${admin}`] : [];
+    const json =
+      body === undefined ? [] : ['-H', 'content-type: application/json', '-d', JSON.stringify(body)];
+    const url = `${SCHEME}://${at?.address}:9200${path}`;
+    return run(['curl', '-sS', '--fail', '--noproxy', '*', '-X', method, ...login, ...json, url], timeoutMs);
+  };
+  const putUser = async (
+    all: readonly Member[],
+    name: keyof typeof ROLES,
+    password: string,
+  ): Promise<void> => {
+    await call(all, `PUT /_security/role/${name}`, ROLES[name]);
+    await call(all, `PUT /_security/user/${name}`, { password, roles: [name] });
+  };
+  const securityFiles = (): Record<string, string> => ({
+    'ca.pem': readFileSync(ca, 'utf8'),
+    'cert.pem': readFileSync(cert, 'utf8'),
+    'key.pem': readFileSync(key, 'utf8'),
+    users: `admin:${hashOf(admin)}\n`,
+    users_roles: 'superuser:admin\n',
+  });
+  const awaitStarted = (all: readonly Member[]): Promise<string> =>
+    eventually(
+      'all nodes have joined',
+      () => call(all, `GET /_cluster/health?wait_for_nodes=ge(${all.length})&timeout=10s`),
+      300_000,
+      1000,
+    );
+  return {
+    id: 'elasticsearch',
+    needs: SEARCH_NEEDS,
+    version: SEARCH_VERSION,
+    size: 3,
+    failoverMs: 35_000, // three checks of ten seconds each
+    programs: (member, all) => [
+      IS_ELASTIC ? searchCommand(member, all, SECURITY, securityFiles()) : searchCommand(member, all),
+    ],
+    awaitStarted,
+    join: async (all) => {
+      await awaitStarted(all);
+      await call(all, 'PUT /orders', { settings: { number_of_shards: 3, number_of_replicas: 1 } });
+    },
+    cluster: (all) => ({
+      members: all.map(({ name, address }) => ({ node: name, address: `${address}:9200` })),
+      ...(IS_ELASTIC && {
+        scheme: SCHEME,
+        tls_config: { ca_file: ca },
+        basic_auth: { username: 'quorate', password_file: passwordFile },
+      }),
+    }),
+    write: (running) => call(running, 'PUT /orders/_doc/now', { value: `${Date.now()}${VALUE}` }, WRITE_MS),
+    ...(IS_ELASTIC && { setPassword: (password, all) => putUser(all, 'quorate', password) }),
+    clientPort: 9200,
+    replicationPort: 9300,
+    leads: async (member) => (await call([member], 'GET /_cat/master?h=node')) === member.name,
+    writeCheck: async (all) => {
+      if (!IS_ELASTIC) return {};
+      await putUser(all, 'writer', WRITER.password);
+      return { basic_auth: WRITER };
+    },
+  };
+};

@@ -3,6 +3,7 @@ import type { Outlook } from '#lib/consensus/view/outlook.ts';
 import type { Placement } from '#lib/consensus/view/partitions/placements.ts';
 import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import { message } from '#lib/messages/message.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
 import { POLICIES } from '#lib/consensus/view/leader/leadership-policy.ts';
 
@@ -71,6 +72,24 @@ const byPlacements = (
   };
 };
 
+/**
+ * One copy of each shard must be left. A search cluster may have many data nodes that aren't monitored. Their copies count
+ * by the word of the master, once all members have told their ids, so that none of them can be mistaken for such a node.
+ */
+const byCopies = (after: After, group: Group, placements: readonly Placement[]): PartAnswer => {
+  const areNamed = group.plan.members.every(({ node }) => group.known(node).memberId != null);
+  const isOther = (node: NodeId): boolean => areNamed && !after.members.includes(node);
+  const ofMembers = placements.map((each) => ({
+    ...each,
+    inSync: each.inSync.filter((node) => !isOther(node)),
+    needed: 1 - each.inSync.filter(isOther).length,
+  }));
+  const found = byPlacements(after, group, 'index-shard', ofMembers);
+  return ofMembers.some(({ needed }) => needed < 1)
+    ? { ...found, assumption: message('stop.unseen', { unseen: 'data' }) }
+    : found;
+};
+
 const byShards = ({ name, counts, mayCount }: After, group: Group, outlook: Outlook): PartAnswer | null => {
   const writers = outlook.stoppedWriters(mayCount);
   if (writers.length === 0) return null;
@@ -129,6 +148,7 @@ const byGroups = (
   const placements = groups.placements();
   if (placements === null) return unread(group);
   if (placements.length === 0 && unit === 'partition') return withoutTopics(after, outlook);
+  if (placements.length > 0 && unit === 'index-shard') return byCopies(after, group, placements);
   const found = placements.length === 0 ? null : byPlacements(after, group, unit, placements);
   return unit === 'queue' && (found?.answer ?? 'yes') === 'yes' && mayPause(after)
     ? unknown(message('stop.minority', { name }))

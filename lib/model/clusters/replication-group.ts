@@ -1,5 +1,5 @@
-/** What a system calls its replication groups. */
-export const GROUP_UNITS = ['partition', 'queue', 'stream', 'range', 'shard'] as const;
+/** What a system calls its replication groups. A `shard` has servers of its own; those of an index share their nodes. */
+export const GROUP_UNITS = ['partition', 'queue', 'stream', 'range', 'shard', 'index-shard'] as const;
 export type GroupUnit = (typeof GROUP_UNITS)[number];
 
 /** The state of a replication group, worst first. */

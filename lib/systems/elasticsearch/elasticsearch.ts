@@ -3,7 +3,9 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { blocks, BLOCKS_PATH, settings, SETTINGS_PATH, shardLimit } from './refusals.ts';
 import { rules } from './rules.ts';
+import { shards, SHARDS_PATH } from './shards.ts';
 
 /** The node's own id, which the cluster state doesn't tell. */
 const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' } };
@@ -39,8 +41,19 @@ const state: Rules = {
 const NO_INDEX = 'quorate-none?ignore_unavailable=true&allow_no_indices=true';
 const ONLY = 'cluster_uuid,master_node,blocks.global,metadata.cluster_coordination';
 
+/** Only the master is asked, and seldom. A cluster that denies these, or has too many shards, is judged without them. */
+const OF_THE_MASTER = {
+  parse: 'json',
+  intervalMs: 10_000,
+  calmMs: 30_000,
+  timeoutMs: 5000,
+  okStatus: [200],
+  ofCluster: true,
+  optional: true,
+} as const;
+
 /** OpenSearch, and Elasticsearch 7 and later. Data stays readable without a cluster manager, but shards can't fail over. */
-export const elasticsearch: System = {
+export const elasticsearch: System<'dataNodes'> = {
   id: 'elasticsearch',
   name: 'OpenSearch or Elasticsearch',
   charts: [gauge('chart.health', 'quorate_elasticsearch_health_status'), MARGIN],
@@ -65,22 +78,36 @@ export const elasticsearch: System = {
     // 503 without a cluster manager, and 401 without credentials.
     alive: { path: '/', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200, 401, 403, 503] },
     health: {
-      path: '/_cluster/health?local=true&filter_path=status',
+      path: '/_cluster/health?local=true&filter_path=status,number_of_data_nodes',
       parse: 'json',
       intervalMs: 10_000,
       timeoutMs: 2000,
       okStatus: [200],
     },
+    blocks: {
+      path: BLOCKS_PATH,
+      parse: 'json',
+      intervalMs: 5000,
+      timeoutMs: 2000,
+      okStatus: [200],
+      optional: true,
+    },
+    shards: { ...OF_THE_MASTER, path: SHARDS_PATH },
+    settings: { ...OF_THE_MASTER, path: SETTINGS_PATH },
   },
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'alive',
   fields: {
     state,
     self,
+    blocks,
+    shards,
+    settings,
     health: {
       alarms: { json: 'status', map: { red: 'missing primary shards' }, mapDefault: null },
-      refusal: { json: 'status', map: { red: 'shard' }, mapDefault: null },
-      lacksReplicas: { json: 'status', map: { green: false, '~yellow|red': true }, mapDefault: null },
+      dataNodes: { json: 'number_of_data_nodes' },
+      refusal: [{ json: 'status', map: { red: 'shard' }, mapDefault: null }, shardLimit],
       quorate_elasticsearch_health_status: {
         json: 'status',
         map: { green: 0, yellow: 1, red: 2 },
@@ -88,6 +115,7 @@ export const elasticsearch: System = {
       },
     },
   },
+  groups: 'index-shard',
   termKind: 'term',
   leadership: 'controllers',
   electionTimeoutMs: 2000,

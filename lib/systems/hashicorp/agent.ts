@@ -83,10 +83,21 @@ export const configurationRules = (name: Rule): Rules => ({
   },
 });
 
-/** Response of `/v1/status/peers`: the same without ids and names. */
+/** An address, and Raft's list of servers in which it has no vote: `[{Suffrage:Nonvoter ID:1f… Address:10.0.0.4:4647} …]`. */
+const WITHOUT_VOTE = String.raw`~(\S+) .*\{Suffrage:(?:Nonvoter|Staging) ID:\S+ Address:\1\}.*`;
+
+/** Response of `/v1/status/peers`: the same without ids, names and votes. The field `raftServers` has the votes. */
 export const peersRules: Rules = {
   members: {
     members: '[*]',
-    fields: { id: { json: '' }, urls: { lists: [httpAt('http', ''), httpAt('https', '')] } },
+    fields: {
+      id: { json: '' },
+      isLearner: {
+        join: [{ json: '' }, { field: 'raftServers' }],
+        map: { [WITHOUT_VOTE]: true },
+        mapDefault: false,
+      },
+      urls: { lists: [httpAt('http', ''), httpAt('https', '')] },
+    },
   },
 };

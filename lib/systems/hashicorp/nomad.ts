@@ -8,7 +8,7 @@ const SELDOM = { parse: 'json', intervalMs: 5000, timeoutMs: 2000, okStatus: [20
 const ELECTION_TIMEOUT_MS = 1000;
 
 /** Nomad 1.4 and later, by the HTTP API of its servers. */
-export const nomad: System = {
+export const nomad: System<'raftServers'> = {
   id: 'nomad',
   name: 'Nomad',
   charts: [
@@ -25,20 +25,23 @@ export const nomad: System = {
     configuration: { ...SELDOM, path: '/v1/operator/raft/configuration?stale', optional: true },
     peers: { ...SELDOM, path: '/v1/status/peers?stale' },
   },
-  clients: { writers: 'any', write: 'own' },
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'agent',
   fields: {
-    agent: agentRules({
-      raft: 'stats.raft',
-      product: 'stats.nomad',
-      member: 'member',
-      group: 'member.Tags.region',
-      httpPort: 'config.Ports.HTTP',
-      httpsPort: 'config.Ports.HTTP',
-      defaultPort: 4646,
-      electionTimeoutMs: ELECTION_TIMEOUT_MS,
-    }),
+    agent: {
+      ...agentRules({
+        raft: 'stats.raft',
+        product: 'stats.nomad',
+        member: 'member',
+        group: 'member.Tags.region',
+        httpPort: 'config.Ports.HTTP',
+        httpsPort: 'config.Ports.HTTP',
+        defaultPort: 4646,
+        electionTimeoutMs: ELECTION_TIMEOUT_MS,
+      }),
+      raftServers: { json: 'stats.raft.latest_configuration' },
+    },
     // Without the region, which is the last part.
     configuration: configurationRules({ json: 'Node', capture: String.raw`^(.+)\.[^.]+$` }),
     peers: peersRules,

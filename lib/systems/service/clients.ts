@@ -10,6 +10,7 @@ export interface SystemClient {
 /** By system. Each is loaded on first use. */
 const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
   consul: async () => (await import('../hashicorp/network/clients.ts')).consulClient,
+  elasticsearch: async () => (await import('../elasticsearch/network/client.ts')).client,
   etcd: async () => (await import('../etcd/network/client.ts')).client,
   galera: async () => (await import('../galera/network/client.ts')).client,
   kafka: async () => (await import('../kafka/network/client.ts')).client,
@@ -23,6 +24,7 @@ const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
   raft: async () => (await import('../generic/network/client.ts')).client,
   redis: async () => (await import('../redis/network/client.ts')).client,
   'redis-cluster': async () => (await import('../redis/network/client.ts')).clusterClient,
+  vault: async () => (await import('../vault/network/client.ts')).client,
   zookeeper: async () => (await import('../zookeeper/network/client.ts')).client,
 };
 

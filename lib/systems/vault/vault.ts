@@ -23,6 +23,10 @@ const leader: Rules = {
   ],
   commitIndex: { json: 'raft_committed_index' },
   appliedIndex: { json: 'raft_applied_index' },
+  // Only the active node is sure to have been asked for the list of servers.
+  assumes: {
+    derive: ({ role }, { members }) => (role === 'leader' && members == null ? 'suffrage' : null),
+  },
   denial: [
     { json: 'raft_committed_index', map: { '~.*': false } },
     { json: 'ha_enabled', map: { '~.*': 'it doesn’t use integrated storage' } },
@@ -95,6 +99,7 @@ export const vault: System = {
       okStatus: [200],
     },
   },
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'health',
   fields: { leader, health, seal, configuration },

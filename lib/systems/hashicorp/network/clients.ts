@@ -1,11 +1,11 @@
 import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
-import { accessFor, isAsked, unasked } from '#lib/model/targets/withheld-credentials.ts';
-import { hasAsked, noteAsked } from '#lib/probes/asked-probe.ts';
-import { LoginRefused, readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
+import { LoginRefused, readError, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt } from '#lib/probes/client-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { consul } from '../consul.ts';
+
+import { requestExpecting } from './request.ts';
 
 /** Errors don't quote bodies, except for the short reasons of Consul and Nomad. */
 const REASON =
@@ -16,18 +16,8 @@ const errorOf = (create: typeof readError, status: number, text: string): Error 
   return reason === 'ACL not found' ? new LoginRefused(reason) : create(status, reason);
 };
 
-/** Both expect a token. A password is for a proxy, and is sent only once that has asked for it. */
-const call: typeof requestHttp = async (attempt, request) => {
-  const { host, port } = attempt.target;
-  const access = accessFor(consul.expects, attempt.target.access);
-  const url = `${host}:${port}${request.path}`;
-  if (!hasAsked(url, access)) {
-    const response = await requestHttp(attempt, request, unasked(access).authorization);
-    if (!isAsked(access, response.status)) return response;
-    noteAsked(url, access);
-  }
-  return requestHttp(attempt, request);
-};
+/** Both expect a token. */
+const call = requestExpecting(consul.expects);
 
 const keyOf = ({ target }: Attempt): string =>
   (target.write?.name ?? 'quorate/write-check').replace(/^\/+/, '');
@@ -52,6 +42,13 @@ export const consulClient: SystemClient = {
 };
 
 export const nomadClient: SystemClient = {
+  // Without `stale`, the server forwards it to the leader, as it does a client's request. It needs no permission.
+  read: async (attempt) => {
+    const request = { method: 'GET', path: '/v1/status/leader', body: null };
+    const { status, text, durationMs } = await call(attempt, request);
+    if (status === 200) return { durationMs };
+    throw errorOf(readError, status, text);
+  },
   write: async (attempt) => {
     const request = { method: 'PUT', path: `/v1/var/${keyOf(attempt)}`, body: '{"Items":{"value":"1"}}' };
     const { status, text, durationMs } = await call(attempt, request);

@@ -1,0 +1,46 @@
+import { findJson } from '#lib/consensus/readings/json.ts';
+import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
+import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
+
+/**
+ * An index gets block 12 when one of its nodes passes the flood stage. OpenSearch sets block 10 when all disks have passed the
+ * high watermark.
+ */
+export const BLOCKS_PATH =
+  '/_cluster/state/master_node,blocks?local=true&filter_path=master_node,blocks.global.10.retryable,blocks.indices.*.12.retryable';
+
+export const blocks: Rules = {
+  refusal: {
+    derive: (_fields, { indexCount }, body) => {
+      // A node without a master doesn't learn that a block was lifted.
+      if (body.kind !== 'json' || findJson(body.value, 'master_node').length === 0) return null;
+      const flooded = findJson(body.value, 'blocks.indices[*].12').length;
+      if (flooded > 0) return flooded >= Number(indexCount ?? Infinity) ? 'flooded' : 'flood';
+      return findJson(body.value, 'blocks.global.10').length > 0 ? 'creation' : null;
+    },
+  },
+};
+
+const LIMIT = 'cluster.max_shards_per_node';
+
+/** What a node's own file sets is among the defaults. */
+export const SETTINGS_PATH = `/_cluster/settings?include_defaults=true&filter_path=*.${LIMIT}`;
+
+export const settings: Rules<'shardsPerNode'> = {
+  shardsPerNode: ['transient', 'persistent', 'defaults'].map((layer) => ({ json: `${layer}.${LIMIT}` })),
+};
+
+/** By default, an index has one shard with one replica. */
+const NEW_INDEX_SHARDS = 2;
+
+/**
+ * Whether the limit of shards leaves no room for a new index. Only the master is asked for the numbers, so those of a former
+ * one are old. Nodes that the cluster still waits for count, or each restart in a well-filled cluster would be an outage.
+ */
+export const shardLimit: Rule<RefusalReason> = {
+  derive: ({ dataNodes }, { role, shardsPerNode, openShards, frozenNodes, awayNodes }) => {
+    if (role !== 'leader' || [dataNodes, shardsPerNode, openShards].some((each) => each == null)) return null;
+    const limit = Number(shardsPerNode) * (Number(dataNodes) - Number(frozenNodes) + Number(awayNodes));
+    return limit > 0 && Number(openShards) + NEW_INDEX_SHARDS > limit ? 'maxshards' : null;
+  },
+};

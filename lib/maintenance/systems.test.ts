@@ -3,6 +3,8 @@ import { test } from 'node:test';
 
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { leftWith, searchCluster } from '#lib/systems/elasticsearch/testdata/cluster.ts';
+import type { SearchCluster } from '#lib/systems/elasticsearch/testdata/cluster.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import { fieldsIn } from '#lib/systems/testdata/recording.ts';
 import { REPLICA, resp, responding, sentinels, shards } from '#lib/systems/testdata/responses.ts';
@@ -352,29 +354,46 @@ test('Vault: a sealed server doesn’t count', () => {
     member === 'n3' && tMs > -24_000
       ? { outcome: 'http-status', status: 503 }
       : responding(open)(member, target, tMs);
-  check('vault', 3, open, { 2: 'no too-few', 3: 'yes', waiting: 'n3 down' }, { respond });
+  check('vault', 3, open, { 2: 'no too-few', 3: 'yes suffrage', waiting: 'n3 down' }, { respond });
+  const servers = [1, 2, 3].map((i) => ({ address: `10.77.0.${i}:8201`, node_id: `n${i}`, voter: true }));
+  const listing: Respond = (i) => ({
+    is_self: i === 1,
+    leader_cluster_address: 'https://10.77.0.1:8201',
+    raft_committed_index: 1,
+    data: { config: { servers } },
+  });
+  check('vault', 3, listing, { 2: 'yes' }, { settings: { authorization: { credentials: 'token' } } });
 });
 
-test('Elasticsearch: one node at a time while it is green, with or without a vote', () => {
-  const elastic =
-    (status?: string): Respond =>
-    (i) => ({
-      status,
-      nodes: { [`id${i}`]: {} },
-      master_node: 'id1',
-      metadata: { cluster_coordination: { term: 1, last_committed_config: ['id1', 'id2', 'id3'] } },
-    });
-  check('elasticsearch', 5, elastic('green'), {
+test('Elasticsearch: a copy of each shard must be left, and the votes', () => {
+  const search = (cluster: SearchCluster): Respond => searchCluster(() => cluster);
+  check('elasticsearch', 5, search({ nodes: 5, indices: { a: [4, 5], b: [3] } }), {
     1: 'yes',
+    3: 'no groups b[0]',
     4: 'yes',
-    45: 'unknown unplaced',
+    45: 'no groups a[0]',
     12: 'no too-few',
   });
-  check('elasticsearch', 3, elastic('yellow'), {
-    1: 'unknown lacks-replicas',
-    waiting: everyone(3, 'behind'),
-  });
-  check('elasticsearch', 3, elastic(), { 1: 'unknown groups-unread', waiting: everyone(3, 'unread') });
+  const recovering = { state: 'INITIALIZING', node: 'id3' };
+  for (const replica of [leftWith(3), recovering])
+    check('elasticsearch', 3, search({ indices: { a: [2, replica] } }), {
+      1: 'yes',
+      2: 'no groups a[0]',
+      waiting: 'n3 behind',
+    });
+  check('elasticsearch', 3, search({}), { 1: 'unknown groups-unread', waiting: everyone(3, 'unread') });
+});
+
+test('Elasticsearch: copies on data nodes that aren’t monitored count, and the answer says so', () => {
+  const respond = searchCluster(() => ({ nodes: 5, indices: { a: [1, 4], b: [5], c: [2] } }));
+  check('elasticsearch', 3, respond, { 1: 'yes data', 2: 'no groups c[0]', 3: 'yes data' });
+});
+
+test('Elasticsearch: only the shards of the latest master count', () => {
+  const respond = searchCluster((tMs) =>
+    tMs < -24_000 ? { indices: { a: [1, 3] } } : { master: 2, indices: { a: [1] } },
+  );
+  check('elasticsearch', 3, respond, { 1: 'no groups a[0]' });
 });
 
 test('CockroachDB and ScyllaDB: one node at a time', () => {

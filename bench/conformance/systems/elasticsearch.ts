@@ -75,6 +75,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
     );
   return {
     id: 'elasticsearch',
+    program: IS_ELASTIC ? 'Elasticsearch' : 'OpenSearch',
     needs: SEARCH_NEEDS,
     version: SEARCH_VERSION,
     size: 3,

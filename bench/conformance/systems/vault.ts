@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 
 import { initVault, runVault, VAULT, vaultCommands } from '../../harness/vault.ts';
-import { VALUE, WRITE_MS } from '../../real/secured-system.ts';
+import { run, VALUE, WRITE_MS } from '../../real/secured-system.ts';
 import type { Secured } from '../../real/secured-system.ts';
 import type { Member } from '../../real/system.ts';
 
@@ -36,7 +36,15 @@ export const secured: Secured = (tls) => {
       tls_config: { ca_file: ca },
       authorization: { credentials_file: passwordFile },
     }),
-    write: (running) => vault(running, ['write', 'kv/now', `value=${Date.now()}${VALUE}`], WRITE_MS),
+    // Vault's own program needs half a second of a core to start. Like it, curl follows a standby's redirect.
+    write: ([at]) => {
+      const options = `-sS --fail --location-trusted --noproxy * --cacert ${ca} -H X-Vault-Token:${root}`;
+      const secret = JSON.stringify({ value: `${Date.now()}${VALUE}` });
+      return run(
+        ['curl', ...options.split(' '), '-d', secret, `https://${at?.address}:8200/v1/kv/now`],
+        WRITE_MS,
+      );
+    },
     setPassword: async (password, all) => {
       if (current !== null) await vault(all, ['token', 'revoke', current]);
       await createToken(all, password, 'quorate');

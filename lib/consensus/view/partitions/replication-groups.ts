@@ -229,7 +229,7 @@ const worstOf = (groups: readonly ReplicationGroup[]): readonly ReplicationGroup
 /**
  * @param staleMs how much older than the newest report another one may be
  * @param resolve maps a system's own id to a node
- * @param areWhole whether the counts of a member cover the whole cluster; otherwise, each group is counted by one member
+ * @param areWhole whether a member reports on the whole cluster, so that only the newest report counts
  */
 export const createReplicationGroups = (
   unit: GroupUnit,
@@ -244,7 +244,7 @@ export const createReplicationGroups = (
   let summary: GroupsSummary | null = null;
   const newest = (): Ms => Math.max(...[...reports.values()].map(({ at }) => at));
   const current = (): readonly Report[] => {
-    const since = newest() - staleMs;
+    const since = newest() - (areWhole ? 0 : staleMs);
     return [...reports.values()].filter(({ at, isLost }) => isLost ?? at >= since);
   };
   const groups = (): readonly ReplicationGroup[] => {
@@ -259,8 +259,7 @@ export const createReplicationGroups = (
   const isKnown = (list: readonly GroupSeen[], at: Ms): boolean =>
     list.length > 0 && source?.list === list && at - source.at < SAME_MS;
   const counted = (): GroupCounts | null => {
-    const latest = areWhole ? newest() : -Infinity;
-    const counts = current().flatMap((report) => (report.at >= latest ? (report.counts ?? []) : []));
+    const counts = current().flatMap((report) => report.counts ?? []);
     return counts.length === 0 ? sharesOf(current()) : sumOf(counts);
   };
   const count = (counts: (group: ReplicationGroup) => boolean): number => groups().filter(counts).length;

@@ -13,7 +13,11 @@ const REASON =
 /** Vault tells its clients no more than this about a request that it couldn't record. */
 const UNRECORDED = /(?:"|\* )internal error(?:"|\\n)/;
 
+/** A standby that can't forward a request sends the client to the active node, as it does during each failover. */
+const REDIRECT = 307;
+
 const errorOf = (create: typeof readError, status: number, text: string): ClientError => {
+  if (status === REDIRECT) return new ClientError('failed', 'it can’t forward requests to the active node');
   if (status === 429) return new ClientError('denied', 'a rate limit quota rejects the check');
   if (status === 403 && text.includes('invalid token')) return new LoginRefused('invalid token');
   if (status === 500 && UNRECORDED.test(text))
@@ -31,6 +35,8 @@ const read: ClientRequest = async (attempt) => {
     path: '/v1/identity/oidc/.well-known/openid-configuration',
     body: null,
   });
+  // Clients may well get through there, and a denial would pause the check for minutes.
+  if (status === REDIRECT) return { did: 'connect' };
   if (status !== 200) throw errorOf(readError, status, text);
   await renewIfDue(attempt);
   return { durationMs };

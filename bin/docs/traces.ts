@@ -31,7 +31,11 @@ export const TRACES: Readonly<Record<string, Traces>> = {
     written: 'the key `quorate/write-check`, and an entry in the Raft log for each write.',
     seen: '1.7',
   },
-  elasticsearch: { left: 'One line in the deprecation log, about `master_node`.', seen: 'OpenSearch 3.5' },
+  elasticsearch: {
+    left: 'One line in the deprecation log, about `master_node`.',
+    written: 'the index `quorate-write-check` with one document, on up to three nodes.',
+    seen: 'OpenSearch 3.5',
+  },
   etcd: {
     left: `${NO_LINES} In 3.4, \`/health\` adds an entry to the Raft log.`,
     written: 'an entry in the Raft log for each write, but no key or revision.',
@@ -106,7 +110,9 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   serf: { left: 'Two open connections. A line “Accepted client” for each client check.', seen: '0.8' },
   tikv: { left: 'PD counts `/stores` in its audit metrics, but not in its audit log.', seen: null },
   vault: {
-    left: `${NO_LINES} With a token, two lines in each audit device for every read of the Raft configuration.`,
+    left: `${NO_LINES} Two lines in each audit device for every client check, and with a token for every read of the Raft configuration. The token is renewed.`,
+    written:
+      '`quorate/write-check` in the cubbyhole of its token, and an entry in the Raft log and two audit lines for each write.',
     seen: '2.0',
   },
   zookeeper: {

@@ -13,6 +13,8 @@ const HOST_PORT = '^https?://([^/]+)';
  * active, even if it has stopped and no other can take over.
  */
 const leader: Rules = {
+  // Only the health has it, but a statement counts for the cluster that it names itself.
+  groupId: { derive: (_fields, { clusterId }) => (typeof clusterId === 'string' ? clusterId : null) },
   leader: { json: 'leader_cluster_address', capture: HOST_PORT },
   memberId: { json: '[?is_self=true].leader_cluster_address', capture: HOST_PORT },
   nativeRole: { json: 'is_self', map: { true: 'active', false: 'standby' } },
@@ -34,8 +36,9 @@ const leader: Rules = {
 };
 
 /** Since 1.19, standbys say whether they still reach the active node. */
-const health: Rules = {
-  groupId: { json: 'cluster_id' },
+const health: Rules<'clusterId'> = {
+  clusterId: { json: 'cluster_id' },
+  groupId: { field: 'clusterId' },
   peers: {
     peers: { json: '[?standby=true]' },
     fields: {

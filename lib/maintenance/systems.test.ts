@@ -381,6 +381,11 @@ test('Elasticsearch: a copy of each shard must be left, and the votes', () => {
       2: 'no groups a[0]',
       waiting: 'n3 behind',
     });
+  check('elasticsearch', 3, search({ indices: {}, cutOff: 3 }), {
+    2: 'no too-few',
+    3: 'yes',
+    waiting: 'n3 cut-off',
+  });
   check('elasticsearch', 3, search({}), { 1: 'unknown groups-unread', waiting: everyone(3, 'unread') });
 });
 

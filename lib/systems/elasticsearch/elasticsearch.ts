@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { master, MASTER_PATH } from './master.ts';
 import { blocks, BLOCKS_PATH, settings, SETTINGS_PATH, shardLimit } from './refusals.ts';
 import { rules } from './rules.ts';
 import { shards, SHARDS_PATH } from './shards.ts';
@@ -40,6 +41,14 @@ const state: Rules = {
 /** An index that doesn't exist, so that the response contains none: there may be thousands. */
 const NO_INDEX = 'quorate-none?ignore_unavailable=true&allow_no_indices=true';
 const ONLY = 'cluster_uuid,master_node,blocks.global,metadata.cluster_coordination';
+
+const OF_EACH = {
+  parse: 'json',
+  intervalMs: 5000,
+  timeoutMs: 2000,
+  okStatus: [200],
+  optional: true,
+} as const;
 
 /** Only the master is asked, and seldom. A cluster that denies these, or has too many shards, is judged without them. */
 const OF_THE_MASTER = {
@@ -84,14 +93,8 @@ export const elasticsearch: System<'dataNodes'> = {
       timeoutMs: 2000,
       okStatus: [200],
     },
-    blocks: {
-      path: BLOCKS_PATH,
-      parse: 'json',
-      intervalMs: 5000,
-      timeoutMs: 2000,
-      okStatus: [200],
-      optional: true,
-    },
+    blocks: { ...OF_EACH, path: BLOCKS_PATH },
+    master: { ...OF_EACH, path: MASTER_PATH },
     shards: { ...OF_THE_MASTER, path: SHARDS_PATH },
     settings: { ...OF_THE_MASTER, path: SETTINGS_PATH },
   },
@@ -102,6 +105,7 @@ export const elasticsearch: System<'dataNodes'> = {
     state,
     self,
     blocks,
+    master,
     shards,
     settings,
     health: {

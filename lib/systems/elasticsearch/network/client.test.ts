@@ -1,18 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { serve } from '#lib/engine/testdata/servers.ts';
+import { portOf, toHostPort } from '#lib/model/targets/host-port.ts';
 import { checkOnce, WRITE } from '#lib/systems/testdata/client-check.ts';
 import { outcomeOf, scriptedServer } from '#lib/systems/testdata/scripted-server.ts';
 
 const system = 'elasticsearch';
 const error = (type: string, reason = ''): object => ({ error: { root_cause: [{ type, reason }] } });
 
-test('the read succeeds only if the node reaches the master', async (t) => {
+test('a read is confirmed only if the node reaches the master, but clients may do without that', async (t) => {
+  for (const [successful, did] of [
+    [1, 'read'],
+    [0, 'connect'],
+  ] as const) {
+    const { port } = await scriptedServer(t, () => [200, { _nodes: { total: 1, successful } }]);
+    const result = await checkOnce({ system, port });
+    assert.deepEqual([result.outcome, result.did], ['ok', did]);
+  }
   for (const [status, body, expected] of [
-    [200, { _nodes: { total: 1, successful: 1 } }, 'ok'],
-    [200, { _nodes: { total: 1, successful: 0 } }, 'failed: it can’t reach the master'],
-    [200, { _nodes: { total: 0, successful: 0 } }, 'failed: it has no elected master'],
-    [200, '<html>', 'denied: its reply isn’t understood'],
     [403, error('security_exception'), 'denied: security_exception'],
     [429, error('circuit_breaking_exception'), 'failed: circuit_breaking_exception'],
   ] as const) {
@@ -65,4 +71,12 @@ test('a refused write is an outage only if clients are refused, too', async (t) 
     );
     assert.equal(outcomeOf(await checkOnce({ system, port, write: WRITE })), expected);
   }
+});
+
+test('a write that hangs speaks only for its own shard', async (t) => {
+  const server = await serve(() => undefined);
+  t.after(() => server.stop());
+  const port = portOf(toHostPort(server.address), 0);
+  const { outcome, isPartial } = await checkOnce({ system, port, write: { ...WRITE, timeoutMs: 1000 } });
+  assert.deepEqual([outcome, isPartial], ['failed', true]);
 });

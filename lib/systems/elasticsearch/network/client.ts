@@ -1,9 +1,10 @@
-import { z } from 'zod';
-
 import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import { ClientError, readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import { runStep } from '#lib/probes/client-step.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
+
+import { MASTER_PATH } from '../master.ts';
 
 const NAME = 'quorate-write-check';
 
@@ -21,40 +22,30 @@ const BLOCKS: Readonly<Record<string, string>> = {
   13: 'the cluster is read-only',
 };
 
+class Blocked extends ClientError {}
+
 const errorOf = (create: typeof readError, status: number, text: string): ClientError => {
   const type = TYPE.exec(text)?.[1];
   if (type === 'cluster_block_exception') {
     const reason = BLOCKS[BLOCK.exec(text)?.[1] ?? ''];
     return reason === undefined
       ? new ClientError('denied', 'the index of the check is blocked, or may not be created')
-      : new ClientError('failed', reason);
+      : new Blocked('failed', reason);
   }
   if (text.includes('shards open'))
     return new ClientError('denied', 'the cluster has reached its limit of shards');
   return create(status, faultWordsIn(text) ?? type);
 };
 
-const CountsSchema = z.object({ _nodes: z.object({ total: z.number(), successful: z.number() }) });
-
-const countsIn = (text: string): z.infer<typeof CountsSchema>['_nodes'] => {
-  try {
-    return CountsSchema.parse(JSON.parse(text))._nodes;
-  } catch {
-    throw new ClientError('denied', 'its reply isn’t understood');
-  }
-};
-
-/**
- * The node asks the elected master about itself, over the connection that also carries writes and votes. Unlike a search,
- * this needs no permission on an index, and the node gives up in time.
- */
+/** Nodes serve their shards without the master, and a busy one answers late. So missing it only leaves the read unconfirmed. */
 const read: ClientRequest = async (attempt) => {
-  const path = '/_nodes/_master/http?timeout=2s&filter_path=_nodes.total,_nodes.successful';
-  const { status, text, durationMs } = await requestHttp(attempt, { method: 'GET', path, body: null });
+  const { status, text, durationMs } = await requestHttp(attempt, {
+    method: 'GET',
+    path: MASTER_PATH,
+    body: null,
+  });
   if (status !== 200) throw errorOf(readError, status, text);
-  const { total, successful } = countsIn(text);
-  if (successful > 0) return { durationMs };
-  throw new ClientError('failed', total === 0 ? 'it has no elected master' : 'it can’t reach the master');
+  return /"successful":\s*1\b/.test(text) ? { durationMs } : { did: 'connect' };
 };
 
 /** Replicas only where there are nodes for them, so that the index never turns a small cluster yellow. */
@@ -73,15 +64,27 @@ const ensureIndex = async (attempt: Attempt, index: string): Promise<void> => {
     throw errorOf(statusError, status, text);
 };
 
-/** The primary answers once all copies in sync have stored the document. That confirms only this shard. */
-const write: ClientRequest = async (attempt) => {
+/** The primary answers once all copies in sync have stored the document. */
+const store: ClientRequest = async (attempt) => {
   const index = encodeURIComponent(attempt.target.write?.name ?? NAME);
   await ensureIndex(attempt, index);
   const request = { method: 'PUT', path: `/${index}/_doc/${NAME}?timeout=2s`, body: '{"value":1}' };
   const { status, text, durationMs } = await requestHttp(attempt, request);
   if ((status !== 200 && status !== 201) || !text.includes('"result"'))
     throw errorOf(statusError, status, text);
-  return { durationMs, isPartial: true };
+  return { durationMs };
+};
+
+/** Only a block speaks for more than the shard of the check. */
+const write: ClientRequest = async (attempt) => {
+  try {
+    return { ...(await runStep(attempt, store)), isPartial: true };
+  } catch (cause) {
+    const isOfShard =
+      cause instanceof ClientError && cause.outcome === 'failed' && !(cause instanceof Blocked);
+    if (!isOfShard) throw cause;
+    return { outcome: 'failed', error: cause.message, isPartial: true };
+  }
 };
 
 export const client: SystemClient = { read, write };

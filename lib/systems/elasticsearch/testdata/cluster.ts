@@ -10,6 +10,8 @@ export interface SearchCluster {
   /** How many nodes are in the cluster. The first three have a vote. */
   readonly nodes?: number;
   readonly master?: number;
+  /** This node can't reach the master, but still names it. */
+  readonly cutOff?: number;
   readonly frozenNode?: number;
   /** The id of each index's block. */
   readonly blocked?: Readonly<Record<string, number>>;
@@ -29,11 +31,12 @@ const copyOf = (copy: Copy, i: number): object => ({ primary: i === 0, ...(typeo
 export const searchCluster =
   (at: (tMs: Ms) => SearchCluster): Respond =>
   (i, path, tMs) => {
-    const { indices, nodes = 3, master = 1, frozenNode, blocked = {}, blocksCreation, shardsPerNode = 1000 } = at(tMs);
+    const { indices, nodes = 3, master = 1, cutOff, frozenNode, blocked = {}, blocksCreation, shardsPerNode = 1000 } = at(tMs);
     const ids = Array.from({ length: nodes }, (_, n) => `id${n + 1}`);
     const state = { master_node: `id${master}` };
     const blocksWith = (...wanted: number[]): object =>
       Object.fromEntries(Object.entries(blocked).flatMap(([index, id]) => (wanted.includes(id) ? [[index, { [id]: { retryable: false } }]] : [])));
+    if (path.includes('/_master/')) return { _nodes: { total: 1, successful: Number(i !== cutOff) } };
     if (path.startsWith('/_nodes')) return { nodes: { [`id${i}`]: {} } };
     if (path === '/_cluster/health') return { status: 'green', number_of_data_nodes: nodes };
     if (path === '/_cluster/settings') return { defaults: { cluster: { max_shards_per_node: String(shardsPerNode) } } };

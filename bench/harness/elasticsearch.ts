@@ -86,5 +86,6 @@ export const searchCommand = (
   }
   const prefix = IS_ELASTIC ? 'ES' : 'OPENSEARCH';
   const environment = [`${prefix}_PATH_CONF=${config}`, `${prefix}_JAVA_OPTS=${JAVA_OPTIONS}`];
+  if (process.env.JAVA_HOME !== undefined) environment.push(`${prefix}_JAVA_HOME=${process.env.JAVA_HOME}`);
   return [...translating(member, all), 'env', ...environment, ...AS_NOBODY, PROGRAM];
 };

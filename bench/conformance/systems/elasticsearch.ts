@@ -1,5 +1,7 @@
 import { pbkdf2Sync, randomBytes, randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+
+import { stringify } from 'yaml';
 
 import { IS_ELASTIC, SEARCH_NEEDS, SEARCH_VERSION, searchCommand } from '../../harness/elasticsearch.ts';
 import { eventually } from '../../harness/wait.ts';
@@ -51,20 +53,31 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
     const url = `${SCHEME}://${at?.address}:9200${path}`;
     return run(['curl', '-sS', '--fail', '--noproxy', '*', '-X', method, ...login, ...json, url], timeoutMs);
   };
-  const putUser = async (
-    all: readonly Member[],
-    name: keyof typeof ROLES,
-    password: string,
-  ): Promise<void> => {
-    await call(all, `PUT /_security/role/${name}`, ROLES[name]);
-    await call(all, `PUT /_security/user/${name}`, { password, roles: [name] });
+  // Its distribution for tests, which Maven has, can't keep users in an index.
+  const passwords = { admin, quorate: String(randomUUID()), writer: WRITER.password };
+  const users = (): string =>
+    Object.entries(passwords)
+      .map(([name, password]) => `${name}:${hashOf(password)}\n`)
+      .join('');
+  const setPassword = async (password: string, all: readonly Member[]): Promise<void> => {
+    passwords.quorate = password;
+    for (const { folder } of all) writeFileSync(`${folder}/config/users`, users());
+    const login = `curl -sS --fail --noproxy * --cacert ${ca} --user quorate:${password}`.split(' ');
+    for (const { address } of all)
+      await eventually(
+        'it has read the file',
+        () => run([...login, `https://${address}:9200/_cluster/health`]),
+        30_000,
+        1000,
+      );
   };
   const securityFiles = (): Record<string, string> => ({
     'ca.pem': readFileSync(ca, 'utf8'),
     'cert.pem': readFileSync(cert, 'utf8'),
     'key.pem': readFileSync(key, 'utf8'),
-    users: `admin:${hashOf(admin)}\n`,
-    users_roles: 'superuser:admin\n',
+    users: users(),
+    users_roles: 'superuser:admin\nquorate:quorate\nwriter:writer\n',
+    'roles.yml': stringify(ROLES),
   });
   const awaitStarted = (all: readonly Member[]): Promise<string> =>
     eventually(
@@ -97,14 +110,10 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       }),
     }),
     write: (running) => call(running, 'PUT /orders/_doc/now', { value: `${Date.now()}${VALUE}` }, WRITE_MS),
-    ...(IS_ELASTIC && { setPassword: (password, all) => putUser(all, 'quorate', password) }),
+    ...(IS_ELASTIC && { setPassword }),
     clientPort: 9200,
     replicationPort: 9300,
     leads: async (member) => (await call([member], 'GET /_cat/master?h=node')) === member.name,
-    writeCheck: async (all) => {
-      if (!IS_ELASTIC) return {};
-      await putUser(all, 'writer', WRITER.password);
-      return { basic_auth: WRITER };
-    },
+    writeCheck: async () => (IS_ELASTIC ? { basic_auth: WRITER } : {}),
   };
 };

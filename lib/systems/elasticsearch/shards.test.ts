@@ -8,13 +8,17 @@ import { elasticsearch } from './elasticsearch.ts';
 import { leftWith, searchCluster, unassigned } from './testdata/cluster.ts';
 import type { SearchCluster } from './testdata/cluster.ts';
 
-/** The level and the findings, with the reason of a refusal. @param later what has changed at the end */
-const verdictOf = (cluster: SearchCluster, later?: SearchCluster): string => {
+/** The level and the findings, with the reason of a refusal. @param later changes, 15 s apart */
+const verdictOf = (cluster: SearchCluster, ...later: SearchCluster[]): string => {
   const moments = simulate(elasticsearch, {
     port: 9200,
     members: Math.min(3, cluster.nodes ?? 3),
-    endMs: later === undefined ? 0 : 45_000,
-    respond: responding(searchCluster((tMs) => ({ ...cluster, ...(tMs >= 0 && later) }))),
+    endMs: later.length * 30_000,
+    respond: responding(
+      searchCluster((tMs) =>
+        later.filter((_, i) => tMs >= i * 15_000).reduce((all, each) => ({ ...all, ...each }), cluster),
+      ),
+    ),
   });
   const { level, findings = [], sentence } = moments.at(-1)?.cluster.status ?? assert.fail();
   const kinds = findings.flatMap(({ kind, effect, subjects }) =>
@@ -69,7 +73,11 @@ test('the limit of shards is reached when a new index with a replica has no room
   assert.equal(verdictOf(full), 'at-risk refuses-some-writes maxshards');
   assert.equal(verdictOf({ indices, shardsPerNode: 2 }), 'healthy');
   assert.equal(verdictOf({ ...full, blocked: { c: 4 } }), 'healthy', 'a closed index');
-  assert.equal(verdictOf(full, { master: 2, shardsPerNode: 3 }), 'healthy', 'raised under another master');
+  assert.equal(
+    verdictOf(full, { master: 2 }, { shardsPerNode: 3 }),
+    'healthy',
+    'raised under another master',
+  );
 });
 
 test('the frozen tier and a node that restarts don’t reach the limit of shards', () => {

@@ -62,7 +62,7 @@ const OF_THE_MASTER = {
 } as const;
 
 /** OpenSearch, and Elasticsearch 7 and later. Data stays readable without a cluster manager, but shards can't fail over. */
-export const elasticsearch: System<'dataNodes'> = {
+export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
   id: 'elasticsearch',
   name: 'OpenSearch or Elasticsearch',
   charts: [gauge('chart.health', 'quorate_elasticsearch_health_status'), MARGIN],
@@ -109,9 +109,12 @@ export const elasticsearch: System<'dataNodes'> = {
     shards,
     settings,
     health: {
-      alarms: { json: 'status', map: { red: 'missing primary shards' }, mapDefault: null },
+      status: { json: 'status' },
+      // A node that is cut off finds all shards missing.
+      masterStatus: { derive: ({ status }, { role }) => (role === 'leader' ? (status ?? null) : null) },
+      alarms: { field: 'masterStatus', map: { red: 'missing primary shards' }, mapDefault: null },
       dataNodes: { json: 'number_of_data_nodes' },
-      refusal: [{ json: 'status', map: { red: 'shard' }, mapDefault: null }, shardLimit],
+      refusal: [{ field: 'masterStatus', map: { red: 'shard' }, mapDefault: null }, shardLimit],
       quorate_elasticsearch_health_status: {
         json: 'status',
         map: { green: 0, yellow: 1, red: 2 },

@@ -102,3 +102,14 @@ test('a cluster whose shards can’t be read stays healthy', () => {
   });
   assert.deepEqual(new Set(moments.map(({ cluster }) => cluster.status.level)), new Set(['healthy']));
 });
+
+test('status red counts only from the master: a node that is cut off finds all shards missing', () => {
+  const levelWith = (red: number): string | undefined => {
+    const usual = searchCluster(() => ({ indices }));
+    const respond = responding((i, path, tMs) =>
+      i === red && path === '/_cluster/health' ? { status: 'red' } : usual(i, path, tMs),
+    );
+    return simulate(elasticsearch, { port: 9200, endMs: 0, respond }).at(-1)?.cluster.status.level;
+  };
+  assert.deepEqual([levelWith(1), levelWith(3)], ['at-risk', 'healthy']);
+});

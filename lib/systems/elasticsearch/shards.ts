@@ -68,18 +68,24 @@ const isExtra = (copy: Copy, isAlone: boolean): boolean =>
     ? copy.unassigned_info?.reason === 'INDEX_CREATED'
     : isAlone && !isActive(copy) && leftNodeOf(copy) === undefined);
 
+const idsOf = (copies: readonly Copy[]): string =>
+  copies
+    .map((copy) => copy.node ?? leftNodeOf(copy))
+    .filter((id, i, all) => id !== undefined && all.indexOf(id) === i)
+    .sort()
+    .join(' ');
+
 const groupOf = (id: string, copies: readonly Copy[]): GroupSeen => {
   const active = copies.filter(isActive);
-  const idsOf = (some: readonly Copy[]): string =>
-    [...new Set(some.flatMap((copy) => copy.node ?? leftNodeOf(copy) ?? []))].sort().join(' ');
+  const inSyncIds = idsOf(active);
   return {
     id,
     leader: active.find(({ primary }) => primary)?.node ?? null,
     replicas: copies.length,
     inSync: active.length,
     minInSync: 1,
-    replicaIds: idsOf(copies),
-    inSyncIds: idsOf(active),
+    replicaIds: active.length === copies.length ? inSyncIds : idsOf(copies),
+    inSyncIds,
   };
 };
 

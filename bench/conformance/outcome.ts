@@ -43,11 +43,11 @@ export const firstCritical = (notices: readonly Notice[], { from, to }: Period):
   criticalAt(notices, from)[0] ??
   notices.find(({ at, isFiring, severity }) => at > from && at <= to && isFiring && severity === 'critical');
 
-/** The verdicts that say that no write succeeds, although the writes around them did. */
+/** The verdicts that say that no write succeeds, although the writes around them did. A split accepts writes. */
 export const falseOutages = (verdicts: readonly Verdict[], writes: readonly Write[]): Verdict[] =>
   verdicts.filter(
     (verdict) =>
-      verdict.findings.some(({ effect }) => effect === 'stops-writes') &&
+      verdict.findings.some(({ kind, effect }) => effect === 'stops-writes' && kind !== 'split') &&
       judge(verdict, writes, []) === 'wrong',
   );
 

@@ -52,7 +52,7 @@ const nats = (varz: (i: number) => object, stream: object = {}) =>
 test('NATS: servers at their connection limit take no new clients', () => {
   const full = (count: number, max = 5) =>
     nats((i) => ({ connections: i <= count ? 5 : 4, max_connections: max }));
-  assert.equal(verdictOf('nats', full(1)), 'degraded 1, no-connections n1');
+  assert.equal(verdictOf('nats', full(1)), 'at-risk 0, no-spare, no-connections n1');
   assert.match(verdictOf('nats', full(3)), /^lost 1, requests-fail/);
   assert.equal(verdictOf('nats', full(3, -1)), 'healthy 1');
 });
@@ -104,7 +104,7 @@ test('Redis: sentinels in TILT mode would replace no master', () => {
       : sentinels({})(i, request, tMs);
   assert.equal(
     verdictOf('redis', responding(tilted), { members: 6, endMs: 4000 }),
-    'at-risk 0, no-spare, alarm',
+    'at-risk 0, no-spare, alarm, passive n5 n6',
   );
   assert.equal(verdictOf('redis', responding(tilted), { members: 6, endMs: 9000 }), 'healthy 2');
 });

@@ -80,7 +80,9 @@ export const failingMembers = ({ clients, cluster, liveness }: ReportedFacts): E
   const found = [...failing].filter(
     ([node, { outcome, sentAt }]) =>
       outcome === 'failed' &&
+      // One that is starting fails requests until it has joined.
       liveness(node).isMaintained !== true &&
+      liveness(node).state !== 'recovering' &&
       cluster.members.some((each) => each.node === node && each.membership !== 'learner') &&
       serving.some(([, check]) => check.sentAt > sentAt),
   );

@@ -130,7 +130,7 @@ void describe('Patroni', () => {
     assert.deepEqual(valuesOf(200, replica).role, 'candidate', 'it is being promoted');
     assert.deepEqual(valuesOf(503, { ...replica, tags: { nofailover: true } }).standby, 'unfit');
     const paused = valuesOf(503, { ...replica, pause: true });
-    assert.deepEqual([paused.standby, paused.alarms, paused.term], ['unfit', 'pause', 4]);
+    assert.deepEqual([paused.standby, paused.alarms, paused.term], ['unfit', ['pause'], 4]);
     const { members } = evaluateAll(
       patroni.fields.cluster ?? assert.fail(),
       { kind: 'json', value: BODIES.cluster },

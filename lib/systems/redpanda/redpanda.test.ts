@@ -122,7 +122,7 @@ void describe('Redpanda', () => {
     const moments = play({ controllerOf: (id, tMs) => (id === 1 ? 1 : succeeding(tMs)) });
     assert.deepEqual(leadersIn(between(moments, ELECTED_AT + BEHIND_MS)), ['n2']);
     const { status } = moments.at(-1)?.cluster ?? assert.fail();
-    assert.deepEqual([status.level, status.why?.code], ['degraded', 'why.disagrees']);
+    assert.deepEqual([status.level, status.why?.code], ['at-risk', 'why.disagrees']);
   });
 
   void test('without a majority, a broker may go on naming a controller that is dead: nobody is shown to lead', () => {

@@ -53,7 +53,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
     const url = `${SCHEME}://${at?.address}:9200${path}`;
     return run(['curl', '-sS', '--fail', '--noproxy', '*', '-X', method, ...login, ...json, url], timeoutMs);
   };
-  // Its distribution for tests, which Maven has, can't keep users in an index.
+  // Users in files need no index, and so work in every distribution.
   const passwords = { admin, quorate: String(randomUUID()), writer: WRITER.password };
   const users = (): string =>
     Object.entries(passwords)

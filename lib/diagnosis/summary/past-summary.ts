@@ -32,6 +32,7 @@ const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
   'past.full': ['cause.disk-full'],
   'past.disk-full': ['why.disk-full'],
   'past.disk-failed': ['why.disk-failed'],
+  'past.audit-failed': ['why.audit-failed'],
   'past.sealed': ['why.sealed'],
   'past.certificate-expired': ['why.certificate-expired'],
   'past.connection-limit': ['why.connection-limit'],

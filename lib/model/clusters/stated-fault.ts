@@ -12,6 +12,8 @@ const STATED_FAULTS = {
     pattern: /read-only file system|input\/output error|\b(?:EROFS|EIO)\b/i,
     words: 'input/output error or read-only file system',
   },
+  // Only Quorate's own words for Vault's error, which is too vague to be looked for in any body.
+  'audit-failed': { pattern: /as when no audit device can be written/, words: null },
   // A server that rejects our own certificate says "alert certificate expired".
   'certificate-expired': { pattern: /: certificate has expired$|^certificate has expired$/, words: null },
   // Limits "for" a role or a database, and Node's `EMFILE`, are about Quorate itself.

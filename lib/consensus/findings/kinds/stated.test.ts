@@ -62,6 +62,13 @@ test('what members say outranks that they are down', () => {
   assert.match(next, /vault operator unseal on n1, n2, n3/);
 });
 
+test('an audit device is that of the leader, whichever member passes the error on', () => {
+  const error = 'internal error, as when no audit device can be written';
+  const { cause, next } = told(play({ check: () => ({ outcome: 'failed', error }) }));
+  assert.equal(cause, 'The active node n1 probably can’t write to any audit device.');
+  assert.match(next, /log of n1/);
+});
+
 test('an expired certificate is an outage for the clients of that member, and not our network', () => {
   const expired = { outcome: 'tls', status: null, error: '10.77.0.1:2379: certificate has expired' } as const;
   const moments = play({ reply: (member) => (member === 'n1' ? expired : undefined) }, 40_000);

@@ -38,6 +38,14 @@ export const STATED_FAULTS = {
     alerts: ['NodeDown', 'VaultSealed'],
     next: ({ nodes }) => message('next.unseal', { nodes }),
   }),
+  'audit-failed': directCause({
+    meaning: 'Vault answers a request that only needs its audit device with an internal error.',
+    // Standbys pass on the error of the active node.
+    find: (facts) => states('audit-failed')(facts) && about([facts.view?.leader.node ?? []].flat()),
+    tell: ({ nodes }) => message('why.audit-failed', { nodes }),
+    alerts: OF_ITS_FAILURE,
+    next: ({ nodes }) => message('next.audit', { nodes }),
+  }),
   'certificate-expired': directCause({
     meaning: 'The TLS certificate of a member has expired.',
     find: states('certificate-expired'),

@@ -52,7 +52,7 @@ const FOREIGN_KEYS = Object.values({
   Consul: ['raft_multiplier'],
   Mimir: ['accept_ha_samples', 'ha_cluster_label'],
   MongoDB: ['votes', 'priority', 'w'],
-  Patroni: ['failover_priority', 'verify_client'],
+  Patroni: ['failover_priority', 'synchronous_mode', 'verify_client'],
   "Quorate's API": ['kind'],
 }).flat();
 

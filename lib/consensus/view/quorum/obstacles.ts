@@ -98,9 +98,19 @@ const lacksEvidence = ({ leader, outlook: { statedBy }, liveness }: ClusterSnaps
   !liveness(node).withheld &&
   statedBy.get(leader.node ?? '')?.peers.some(({ id, up }) => id === node && up === true) !== true;
 
+/** Until a member has responded at all, its silence is for the failure detector to judge. */
+const hasResponded = ({ cluster }: ClusterSnapshot, known: Known, node: NodeId): boolean =>
+  Object.keys(known(node)).length > 0 ||
+  cluster.members.some((each) => each.node === node && (each.readError ?? 'timeout') !== 'timeout');
+
 /** Whether an obstacle counts against the margin once it lasts. During an election, all members seem cut off. */
-const lowersMargin = (view: ClusterSnapshot, node: NodeId, obstacle: MemberObstacle): boolean => {
-  if (obstacle === 'unread') return lacksEvidence(view, node);
+const lowersMargin = (
+  view: ClusterSnapshot,
+  known: Known,
+  node: NodeId,
+  obstacle: MemberObstacle,
+): boolean => {
+  if (obstacle === 'unread') return hasResponded(view, known, node) && lacksEvidence(view, node);
   return obstacle !== 'cut-off' || view.leader.state === 'one' || !view.hasQuorum;
 };
 
@@ -118,7 +128,7 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
     for (const node of nodes) {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
-      const counts = obstacle === null || !lowersMargin(view, node, obstacle);
+      const counts = obstacle === null || !lowersMargin(view, known, node, obstacle);
       if (counts || obstacle !== fell.get(node)?.obstacle) fell.delete(node);
       if (counts) continue;
       const since = fell.get(node) ?? { ...now, obstacle };

@@ -68,8 +68,11 @@ const JVM_TERMINATED = 143;
 
 const createHost = (address: string, enter: readonly string[], belongs: (pid: string) => boolean): Host => {
   const restarts = new Set<NodeJS.Timeout>();
+  /** Some programs exit with an error when they are told to stop. */
+  let stops = 0;
   const start: Host['start'] = (command, folder) => {
     const [program = '', ...args] = [...enter, ...command];
+    const stopsBefore = stops;
     const output = openSync(path.join(folder, `${path.basename(command[0] ?? '')}.log`), 'a');
     const child = spawn(program, args, {
       cwd: folder,
@@ -78,7 +81,7 @@ const createHost = (address: string, enter: readonly string[], belongs: (pid: st
     });
     child.once('error', (error) => console.error(`${command.join(' ')}: ${error.message}`));
     child.once('exit', (code) => {
-      if (code === 0 || code === null || code === JVM_TERMINATED) return; // null: it was killed
+      if (code === 0 || code === null || code === JVM_TERMINATED || stops > stopsBefore) return; // null: it was killed
       console.error(`${path.basename(folder)} exited with ${code}, and is started again`);
       const timer = setTimeout(() => {
         restarts.delete(timer);
@@ -105,6 +108,7 @@ const createHost = (address: string, enter: readonly string[], belongs: (pid: st
       const pids = (): number[] => pidsWhere((pid) => belongs(pid) && startOf(pid).includes(folder));
       const ends = signal === 'SIGKILL' || signal === 'SIGTERM';
       if (ends) {
+        if (folder === '') stops += 1;
         restarts.forEach(clearTimeout);
         restarts.clear();
       }

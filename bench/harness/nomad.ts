@@ -20,6 +20,5 @@ export const nomadCommand = (member: Member, all: readonly Member[], settings: o
     ...settings,
   };
   writeFileSync(file, JSON.stringify(config));
-  // After SIGTERM, Nomad exits with 1, and would be started again. The shell around it dies of the signal instead.
-  return ['sh', '-c', '"$@"; exit $?', 'sh', NOMAD, 'agent', `-config=${file}`];
+  return [NOMAD, 'agent', `-config=${file}`];
 };

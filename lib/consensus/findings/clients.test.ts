@@ -20,11 +20,13 @@ interface Fault extends Pick<Simulation, 'killed'> {
   isOffline?: (tMs: number) => boolean;
   address?: string;
   hasLogin?: boolean;
+  /** From 0 on, this member answers nothing. Its host takes connections, or doesn't. */
+  silent?: { member: number; accepted: boolean };
 }
 
 /** An etcd that member 1 leads. Faults begin at 0. */
 const play = (
-  { write, read, status, metrics, isHealthy, isOffline, address, hasLogin, killed = {} }: Fault,
+  { write, read, status, metrics, isHealthy, isOffline, address, hasLogin, silent, killed = {} }: Fault,
   endMs = 25_000,
 ) =>
   simulate(etcd, {
@@ -40,6 +42,7 @@ const play = (
     respond: (name, target, tMs) => {
       if (isOffline?.(tMs)) return null;
       const member = Number(name.slice(1));
+      if (member === silent?.member && tMs >= 0) return { afterMs: Infinity, accepted: silent.accepted };
       const route = target.kind === 'http' ? target.url.split('/').at(-1) : '';
       if (route === 'metrics') return { body: `${metrics?.(member, tMs) ?? 'up 1'}\n` };
       if (route === 'health') return { body: `{"health":"${isHealthy?.(member, tMs) ?? true}"}` };
@@ -239,6 +242,14 @@ test('a member counts for sure only if it reports, or if the leader hears it', (
   };
   assert.deepEqual(marginWith('up 1'), { optimistic: 1, pessimistic: 0 });
   assert.deepEqual(marginWith('etcd_network_active_peers{Remote="3"} 1'), { optimistic: 1, pessimistic: 1 });
+});
+
+test('a frozen member doesn’t count, although its peers’ connections to it stay open', () => {
+  const last = (accepted: boolean) =>
+    play({ silent: { member: 3, accepted }, metrics: () => 'etcd_network_active_peers{Remote="3"} 1' });
+  const [frozen, unreached] = [last(true), last(false)];
+  assert.match(shown(frozen), /^at-risk outage, members-fail-requests n3, no-spare, hangs n3/);
+  assert.match(shown(unreached), /^degraded, withheld n3/, 'only our path to it may be broken');
 });
 
 test('a killed member stays down, although one that is cut off still lists it as connected', () => {

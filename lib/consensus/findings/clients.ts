@@ -2,6 +2,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import type { Checked } from '../view/clients/check-log.ts';
 import type { ReportedFacts } from './facts.ts';
+import { about } from './kind.ts';
 import type { Evidence } from './kind.ts';
 
 /** This many separate failures among the recent writes are no longer elections. */
@@ -73,21 +74,37 @@ export const requestsShow = showing(requestFault);
  * The members that take connections and then fail the requests, while another one has served since. Clients that use all
  * members don't turn to the next one, as they would after a refused connection.
  */
-export const failingMembers = ({ clients, cluster, liveness }: ReportedFacts): Evidence | null => {
+export const failingMembers = ({
+  clients,
+  cluster,
+  liveness,
+  uncounted,
+  isProbedAtClientPort,
+}: ReportedFacts): Evidence | null => {
   if (clients?.writers !== 'any') return null;
   const { failing, members } = clients;
   const serving = [...members].filter(([node, { outcome }]) => outcome === 'ok' && !failing.has(node));
-  const found = [...failing].filter(
-    ([node, { outcome, sentAt }]) =>
-      outcome === 'failed' &&
-      // One that is starting fails requests until it has joined.
-      liveness(node).isMaintained !== true &&
-      liveness(node).state !== 'recovering' &&
-      cluster.members.some((each) => each.node === node && each.membership !== 'learner') &&
-      serving.some(([, check]) => check.sentAt > sentAt),
-  );
+  const errorAt = (node: NodeId): string | null => {
+    const failure = failing.get(node);
+    if (failure?.outcome === 'failed' && serving.some(([, { sentAt }]) => sentAt > failure.sentAt))
+      return failure.error ?? '';
+    // A member gets no check while its heartbeat hangs. That has lasted once the margin leaves it out.
+    const { withheld, accepts } = liveness(node);
+    const hangs =
+      isProbedAtClientPort === true && withheld && accepts === true && uncounted?.has(node) === true;
+    return hangs && serving.some(([other, { did }]) => other !== node && did === 'read')
+      ? 'no answer in time'
+      : null;
+  };
+  const found = cluster.members.filter(({ node, membership }) => {
+    const { state, isMaintained } = liveness(node);
+    // One that is starting fails requests until it has joined.
+    return (
+      membership !== 'learner' && state !== 'recovering' && isMaintained !== true && errorAt(node) !== null
+    );
+  });
   const [first] = found;
-  return first === undefined ? null : { ...errorOf(first[1]), subjects: found.map(([node]) => node) };
+  return first === undefined ? null : { ...about(found), error: errorAt(first.node) ?? '' };
 };
 
 /** Whether writes only queue at members that are cut off or stuck, while the others are merely idle. */

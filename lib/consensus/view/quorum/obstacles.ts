@@ -90,13 +90,20 @@ export const obstacleOf = (
   return divergenceOf(view, known, node);
 };
 
-/** Whether nothing shows that a member still takes part: it doesn't report, and its leader doesn't say that it hears it. */
-const lacksEvidence = ({ leader, outlook: { statedBy }, liveness }: ClusterSnapshot, node: NodeId): boolean =>
-  leader.state === 'one' &&
-  leader.node !== node &&
-  (statedBy.get(node)?.role ?? 'unknown') === 'unknown' &&
-  !liveness(node).withheld &&
-  statedBy.get(leader.node ?? '')?.peers.some(({ id, up }) => id === node && up === true) !== true;
+/**
+ * Whether nothing shows that a member still takes part: it doesn't report, and the others don't say that they hear it. Their
+ * word isn't enough if its requests hang, because their connections to a frozen process may stay open.
+ */
+const lacksEvidence = (
+  { leader, outlook: { statedBy }, liveness }: ClusterSnapshot,
+  node: NodeId,
+): boolean => {
+  if (leader.state !== 'one' || leader.node === node || (statedBy.get(node)?.role ?? 'unknown') !== 'unknown')
+    return false;
+  const { withheld, accepts } = liveness(node);
+  if (withheld) return accepts === true;
+  return statedBy.get(leader.node ?? '')?.peers.some(({ id, up }) => id === node && up === true) !== true;
+};
 
 /** Until a member has responded at all, its silence is for the failure detector to judge. */
 const hasResponded = ({ cluster }: ClusterSnapshot, known: Known, node: NodeId): boolean =>

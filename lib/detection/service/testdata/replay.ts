@@ -26,7 +26,7 @@ export interface Moment {
   readonly series: readonly SeriesBatch[];
 }
 
-export interface Reply extends Pick<ProbeAnswer, 'outcome' | 'status'> {
+export interface Reply extends Pick<ProbeAnswer, 'outcome' | 'status' | 'accepted'> {
   readonly afterMs: Ms;
   readonly body: string | null;
   readonly error?: string;
@@ -103,7 +103,7 @@ export const startReplay = (
         const sentAt = clock.wall();
         const sentMono = now;
         let landed = false;
-        const land = ({ outcome, body, status, error }: Omit<Reply, 'afterMs'>): void => {
+        const land = ({ outcome, body, status, error, accepted }: Omit<Reply, 'afterMs'>): void => {
           if (landed) return;
           landed = true;
           done({
@@ -115,11 +115,12 @@ export const startReplay = (
             error: outcome === 'ok' ? null : (error ?? `${host}: ${outcome}`),
             body: body === null ? null : Buffer.from(body),
             status,
+            accepted,
           });
         };
         const reply = target.kind === 'client' ? replyOf(serve?.(target, tMs())) : respond(target, tMs());
         if (reply !== null) due.push({ at: now + Math.max(1, reply.afterMs), run: () => land(reply) });
-        return { expire: () => land({ outcome: 'timeout', body: null, status: null }) };
+        return { expire: () => land({ outcome: 'timeout', body: null, status: null, accepted: reply?.accepted }) };
       },
       close: () => undefined,
     };

@@ -13,14 +13,14 @@ import { systemOf } from '#lib/systems/registry.ts';
 import { socketOf } from '#lib/systems/service/socket-of.ts';
 
 import { requestOf } from './recording.ts';
-import type { Reset, Response } from './recording.ts';
+import type { Listed, Reset, Response } from './recording.ts';
 
-// Monitors a cluster as the thread `watch` does, and posts each response.
+// Monitors a cluster as the thread `watch` does, and posts each response. When asked, it posts the members that it has found.
 
 const loaded = loadConfig(JSON.stringify(workerData), 'quorate.yml');
 if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
 const system = systemOf(loaded.config.clusters[0]?.system ?? '');
-const post = (message: Response | Reset): void => parentPort?.postMessage(message);
+const post = (message: Response | Reset | Listed[]): void => parentPort?.postMessage(message);
 
 /** Of metrics, only those that the system's rules read. */
 const textOf = (endpoint: string, { body }: ProbeAnswer): string | null => {
@@ -59,4 +59,9 @@ setInterval(() => counters.fill((counters[0] ?? 0) + 1), 20);
 
 const options = { monitor: 'recorder', boot: 'only', config: loaded.config, found: [], loopCounters };
 const outbox = { ...createOutbox(options.boot), add: () => undefined };
-await createWatch(options, systemClock, Math.random, proberOf, outbox).run(new AbortController().signal);
+const watch = createWatch(options, systemClock, Math.random, proberOf, outbox);
+parentPort?.on('message', () => {
+  const members = watch.state.groups.values().next().value?.plan.members ?? [];
+  post(members.flatMap(({ node, address }) => (address === null ? [] : { node, address })));
+});
+await watch.run(new AbortController().signal);

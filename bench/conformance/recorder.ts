@@ -3,17 +3,18 @@ import { Worker } from 'node:worker_threads';
 import type { Write } from '../real/write-judge.ts';
 
 import type { Period } from './outcome.ts';
-import type { Recording, Reset, Response } from './recording.ts';
+import type { Listed, Recording, Reset, Response } from './recording.ts';
 
-/** The same keys without the files, which a replay doesn't have. */
-const withoutFiles = (keys: unknown): unknown => {
-  if (Array.isArray(keys)) return keys.map(withoutFiles);
+/** The same keys without what a replay doesn't have: files, and a network in which to ask seeds. */
+const forReplay = (keys: unknown, members: readonly Listed[]): unknown => {
+  if (Array.isArray(keys)) return keys.map((each: unknown) => forReplay(each, members));
   if (typeof keys !== 'object' || keys === null) return keys;
   return Object.fromEntries(
     Object.entries(keys).flatMap(([key, value]: [string, unknown]) => {
       if (key === 'tls_config') return [];
+      if (key === 'seeds') return [['members', members]];
       if (key.endsWith('_file')) return [[key.replace(/_file$/, ''), 'secret']];
-      return [[key, withoutFiles(value)]];
+      return [[key, forReplay(value, members)]];
     }),
   );
 };
@@ -23,18 +24,23 @@ export const startRecorder = (config: object) => {
   const began = Date.now();
   const responses: Response[] = [];
   const resets: Reset[] = [];
+  let members: readonly Listed[] = [];
   const worker = new Worker(new URL('recorder-thread.ts', import.meta.url), { workerData: config });
-  worker.on('message', (message: Response | Reset) =>
-    'request' in message ? responses.push(message) : resets.push(message),
-  );
+  worker.on('message', (message: Response | Reset | Listed[]) => {
+    if (Array.isArray(message)) members = message;
+    else if ('request' in message) responses.push(message);
+    else resets.push(message);
+  });
   return {
+    /** Notes the members that it has found by now. */
+    noteMembers: (): void => worker.postMessage(null),
     stop: (): Promise<unknown> => worker.terminate(),
     /** @param fault from its beginning until now */
     finish: async (fault: Period, writes: readonly Write[]): Promise<Recording> => {
       await worker.terminate();
       const zero = fault.from;
       return {
-        config: withoutFiles(config),
+        config: forReplay(config, members),
         endMs: fault.to - zero,
         responses: responses.map((each) => ({ ...each, sentAt: each.sentAt - zero })),
         resets: resets.map(({ host, at }) => ({ host, at: at - zero })),

@@ -23,9 +23,15 @@ export interface Reset {
   readonly at: Ms;
 }
 
+/** A member as `quorate.yml` lists it. */
+export interface Listed {
+  readonly node: string;
+  readonly address: string;
+}
+
 /** What Quorate and the client got from a cluster during one fault. Times are relative to its beginning. */
 export interface Recording {
-  /** The content of `quorate.yml`, without its files. */
+  /** The content of `quorate.yml`, without its files. It lists the members, because seeds would be asked over the network. */
   readonly config: unknown;
   readonly endMs: Ms;
   readonly responses: readonly Response[];

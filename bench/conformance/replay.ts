@@ -1,3 +1,5 @@
+import assert from 'node:assert/strict';
+
 import { startReplay } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 import { renderText } from '#lib/messages/render.ts';
@@ -28,6 +30,8 @@ const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined 
 
 /** Shows today's Quorate the responses of a recording, on a simulated clock. @returns its verdicts */
 export const replay = ({ config, responses, resets, endMs }: Recording): Verdict[] => {
+  // Seeds would be asked over the real network.
+  assert.doesNotMatch(JSON.stringify(config), /"seeds"/);
   const byRequest = Map.groupBy(responses, ({ request }) => request);
   const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
     const found = nearest(byRequest.get(requestOf(target)) ?? [], tMs);

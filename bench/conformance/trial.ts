@@ -97,6 +97,7 @@ export const runTrial = async (fault: Fault, cluster: Cluster, options: TrialOpt
       `${system.id} ${fault.name}: ${victims.map(({ name, address }) => `${name} (${address})`).join(', ')}`,
     );
 
+    recorder?.noteMembers();
     await fault.awaitBeginning?.(operator);
     const from = Date.now();
     const repair = await fault.inject(victims, scene);

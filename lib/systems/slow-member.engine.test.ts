@@ -26,6 +26,9 @@ const WORK_MS = 30_000;
 const STEP_MS = 250;
 const RECOVERY_AT = 80_000;
 
+/** With this, a MySQL client leaves. It asks for nothing. */
+const COM_QUIT = Buffer.from([1, 0, 0, 0, 1]);
+
 const AGENT = { agent: { name: 'a' }, Members: [] };
 const ACCEPTING = {
   ...SERVERS,
@@ -59,7 +62,7 @@ const delay = async (port: number, now: () => number) => {
       if (held === null) send();
       else held.push(send);
     };
-    client.on('data', (bytes) => pass(() => server.write(bytes), true));
+    client.on('data', (bytes) => pass(() => server.write(bytes), !COM_QUIT.equals(Buffer.from(bytes))));
     client.on('end', () => pass(() => server.end(), false)).on('close', () => server.destroy());
   });
   const finishUntil = (at: number): void => {

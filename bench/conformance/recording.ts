@@ -51,7 +51,7 @@ export const requestOf = (target: ProbeTarget): string => {
   return target.kind === 'wire' ? `${place} ${target.request}` : place;
 };
 
-export const RECORDINGS = path.join(import.meta.dirname, 'recordings');
+const RECORDINGS = path.join(import.meta.dirname, 'recordings');
 
 /** Responses repeat each other, so they are compressed. To read them, run `brotli -dc FILE`. */
 export const writeRecordings = (system: string, recordings: Recordings): void => {

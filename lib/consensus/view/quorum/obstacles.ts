@@ -54,16 +54,18 @@ const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known,
   return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
 };
 
+const hasBrokenLink = ({ cluster }: ClusterSnapshot, node: NodeId): boolean =>
+  cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node));
+
 /** The requests of all members hang while their leader does, so a follower is only blamed if the leader serves. */
 const failsByItself = (
-  { leader, outlook, cluster, hasQuorum }: ClusterSnapshot,
+  view: ClusterSnapshot,
   { failing, members }: ClientEvidence,
   node: NodeId,
 ): boolean => {
+  const { leader, outlook, hasQuorum } = view;
   if (failing.get(node)?.outcome !== 'failed') return false;
-  const hasLostPeers =
-    outlook.statedBy.get(node)?.role === 'candidate' ||
-    cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && (from === node || to === node));
+  const hasLostPeers = outlook.statedBy.get(node)?.role === 'candidate' || hasBrokenLink(view, node);
   if (hasLostPeers && hasQuorum) return false;
   if (leader.node === null || leader.node === node) return true;
   const doesLeaderFail = failing.has(leader.node) || members.get(leader.node)?.outcome === 'failed';
@@ -118,7 +120,9 @@ const lowersMargin = (
   obstacle: MemberObstacle,
 ): boolean => {
   if (obstacle === 'unread') return hasResponded(view, known, node) && lacksEvidence(view, node);
-  return obstacle !== 'cut-off' || view.leader.state === 'one' || !view.hasQuorum;
+  if (obstacle !== 'cut-off') return true;
+  // The votes account for the links that are reported, and a member that lacks only some may still help.
+  return (view.leader.state === 'one' || !view.hasQuorum) && !hasBrokenLink(view, node);
 };
 
 /** Follows which members have had an obstacle for a while, so that the margin leaves out what ok-to-stop does. */

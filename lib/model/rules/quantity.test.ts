@@ -26,7 +26,7 @@ test('the unit of a rule is the one it names, or that of its query or its templa
 
 test('a built-in threshold has a unit unless it is a count', () => {
   const COUNTS =
-    /Members|Member(?!Clock)|Churn|Groups[BW]|Overrun|Requests$|Synced|Timeline|SlowConsumers|Kafka(?!Consumer)|Evaluations|AuditLog|Regions|Inconsistent/;
+    /Members|Member(?!Clock)|Churn|Groups[BW]|Overrun|Requests$|Synced|Timeline|SlowConsumers|Kafka(?!Consumer)|Evaluations|AuditLog|Regions|Inconsistent|Peers/;
   const wrong = [...BUILTIN_RULES.values()].filter(
     (rule) => thresholdOf(rule.expr) !== null && (quantityOf(rule).unit === '') !== COUNTS.test(rule.name),
   );

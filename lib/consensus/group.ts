@@ -60,7 +60,7 @@ import type {
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './view/partitions/replication-groups.ts';
 import { createView } from './view/planned-view.ts';
 import { createUncounted, obstacleOf, withoutMembers } from './view/quorum/obstacles.ts';
-import type { MemberObstacle } from './view/quorum/obstacles.ts';
+import type { MemberObstacle, Uncounted } from './view/quorum/obstacles.ts';
 import { unreadableIn } from './view/readability.ts';
 import { createRecovery } from './view/recovery.ts';
 import type { Recovery } from './view/recovery.ts';
@@ -95,6 +95,7 @@ interface GroupMemory {
   readonly elections: UncleanElections;
   readonly metrics: MemberMetricsLog;
   readonly recovery: Recovery;
+  readonly followUncounted: Uncounted;
 }
 
 /** A monitored cluster: takes probe results of its members, and produces its status and events. */
@@ -192,6 +193,7 @@ const createMemory = (
     adapter === null ? null : createIdentity(adapter, restored?.system === adapter.id ? restored : null),
   leaderChanges: createLeaderChanges(restored),
   departures: createDepartures(),
+  followUncounted: createUncounted(),
   recovery: createRecovery(
     new Map(
       Object.entries(adapter?.fields ?? {}).flatMap(([name, rules]) =>
@@ -315,7 +317,6 @@ export const createGroup = (
     (isSameCheck ? before?.clientChecks : null) ??
     createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt);
   const ids = plan.members.map(({ node }) => node);
-  const followUncounted = createUncounted(ids, view.known);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const logins = createRefusedLogins(adapter);
@@ -399,7 +400,7 @@ export const createGroup = (
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
         clientChecks.excuseWrites(mono);
       clients = clientChecks.evidence(ids, (...failure) => isExplained(seen, ...failure), mono);
-      const uncounted = followUncounted(seen, clients);
+      const uncounted = memory.followUncounted(ids, seen, view.known, clients);
       snapshot = withoutMembers(seen, uncounted);
       for (const { node } of plan.members)
         if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);

@@ -126,23 +126,29 @@ const lowersMargin = (
 };
 
 /** Follows which members have had an obstacle for a while, so that the margin leaves out what ok-to-stop does. */
-export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
-  /** When each member fell behind, and the commit index or the time of the leader's last write then. */
+export const createUncounted = () => {
+  /** Since when each member has had obstacles. `index` is the commit index, or the time of the leader's last write, when the last one began. */
   const fell = new Map<
     NodeId,
     { readonly at: Ms; readonly index: unknown; readonly obstacle: MemberObstacle }
   >();
-  return (view: ClusterSnapshot, clients: ClientEvidence): ReadonlyMap<NodeId, MemberObstacle> => {
+  return (
+    nodes: readonly NodeId[],
+    view: ClusterSnapshot,
+    known: Known,
+    clients: ClientEvidence,
+  ): ReadonlyMap<NodeId, MemberObstacle> => {
     const written = view.leader.node === null ? undefined : known(view.leader.node).writtenAt;
     const now = { at: view.outlook.at, index: view.commit?.index ?? written };
     const uncounted = new Map<NodeId, MemberObstacle>();
     for (const node of nodes) {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
-      const counts = obstacle === null || !lowersMargin(view, known, node, obstacle);
-      if (counts || obstacle !== fell.get(node)?.obstacle) fell.delete(node);
-      if (counts) continue;
-      const since = fell.get(node) ?? { ...now, obstacle };
+      // Only evidence that it takes part, or a new start, ends the wait. One late response doesn't.
+      if (obstacle === null || view.liveness(node).state === 'down') fell.delete(node);
+      if (obstacle === null || !lowersMargin(view, known, node, obstacle)) continue;
+      const last = fell.get(node);
+      const since = last?.obstacle === obstacle ? last : { ...now, at: last?.at ?? now.at, obstacle };
       fell.set(node, since);
       // In an idle log, some systems never count the last few entries as applied.
       const isCertain =
@@ -156,6 +162,8 @@ export const createUncounted = (nodes: readonly NodeId[], known: Known) => {
     return uncounted;
   };
 };
+
+export type Uncounted = ReturnType<typeof createUncounted>;
 
 /** Lowers the margin to what the other members leave, but not below 0: whether writes fail needs evidence of its own. */
 export const withoutMembers = (

@@ -22,26 +22,52 @@ test('the read fails at a server that can’t reach the leader', async (t) => {
   }
 });
 
-test('a server without a vote doesn’t count, also if the token can’t read the configuration', () => {
-  const addresses = [1, 2, 3].map((i) => `10.77.0.${i}:4647`);
-  const servers = addresses.map(
-    (address, i) => `{Suffrage:${i < 2 ? 'Voter' : 'Nonvoter'} ID:id${i + 1} Address:${address}}`,
-  );
-  const respond = responding((i, request) => {
-    const raft = {
-      state: i === 1 ? 'Leader' : 'Follower',
-      term: '2',
-      latest_configuration: `[${servers.join(' ')}]`,
-    };
+const ADDRESSES = [1, 2, 3].map((i) => `10.77.0.${i}:4647`);
+
+/** Servers whose token can't read the configuration. The first one leads. */
+const servers = (stateOf: (i: number, tMs: number) => { id?: string; raft?: object; peers?: string[] }) =>
+  responding((i, request, tMs) => {
+    const { id = `id${i}`, raft, peers = ADDRESSES } = stateOf(i, tMs);
     return {
-      '/v1/status/peers': addresses,
+      '/v1/status/peers': peers,
       '/v1/agent/self': {
-        member: { Addr: `10.77.0.${i}`, Tags: { id: `id${i}`, port: '4647' } },
-        stats: { raft, nomad: { leader_addr: addresses[0] } },
+        member: { Addr: `10.77.0.${i}`, Tags: { id, port: '4647' } },
+        stats: {
+          raft: { state: i === 1 ? 'Leader' : 'Follower', term: '2', ...raft },
+          nomad: { leader_addr: ADDRESSES[0] },
+        },
       },
     }[request];
   });
-  const { quorum } =
-    simulate(nomad, { port: 4646, endMs: 0, respond }).at(-1)?.cluster.status ?? assert.fail();
+
+const statusAt = (endMs: number, respond: ReturnType<typeof servers>) =>
+  simulate(nomad, { port: 4646, endMs, respond }).at(-1)?.cluster.status ?? assert.fail();
+
+test('a server without a vote doesn’t count, also if the token can’t read the configuration', () => {
+  const listed = ADDRESSES.map(
+    (address, i) => `{Suffrage:${i < 2 ? 'Voter' : 'Nonvoter'} ID:id${i + 1} Address:${address}}`,
+  );
+  const { quorum } = statusAt(
+    0,
+    servers(() => ({ raft: { latest_configuration: `[${listed.join(' ')}]` } })),
+  );
   assert.deepEqual([quorum?.voters, quorum?.margin.optimistic], [2, 0]);
+});
+
+test('a server that is cut off doesn’t count, also if some of its responses say nothing', () => {
+  const stateAt = (tMs: number) => (tMs % 4000 < 3000 ? 'Candidate' : 'Shutdown');
+  const respond = servers((i, tMs) => (i === 3 && tMs > 0 ? { raft: { state: stateAt(tMs) } } : {}));
+  assert.equal(statusAt(14_500, respond).quorum?.margin.optimistic, 0);
+});
+
+test('a server that came back without its files is missed when autopilot removes it', () => {
+  const missingWith = (id: string) =>
+    statusAt(
+      30_000,
+      servers((i, tMs) => ({
+        ...(i === 3 && tMs > 0 && { id }),
+        peers: tMs > 12_000 ? ADDRESSES.slice(0, 2) : ADDRESSES,
+      })),
+    ).size?.missing;
+  assert.deepEqual([missingWith('new'), missingWith('id3')], [['n3'], []]);
 });

@@ -9,14 +9,25 @@ import { majorityOf } from '../quorum/quorum.ts';
 export const STILL_LISTED_MS: Ms = 1500;
 /** After this long it had failed, even if no list could be read meanwhile. */
 const LONG_GONE_MS: Ms = 15_000;
+/** How long a system may take to remove a voter that has come back as another member. */
+const REPLACED_MS: Ms = 120_000;
 
 /** Tells members that were removed after a failure from those that worked until then. Times are monotonic. */
 export const createAttendance = () => {
   const seen = new Map<NodeId, { workedAt: Ms; listedAt: Ms }>();
+  const ids = new Map<NodeId, string>();
+  /** When a member came back with another id, as it does without its files. */
+  const replacedAt = new Map<NodeId, Ms>();
   return {
     note: (working: readonly NodeId[], fresh: readonly Statement[], now: Ms): void => {
       for (const node of working) seen.set(node, { workedAt: now, listedAt: now });
       for (const { node, isUnanswered } of fresh) if (isUnanswered === true) seen.delete(node);
+      for (const { node, memberId } of fresh) {
+        if (memberId === null) continue;
+        if ((ids.get(node) ?? memberId) !== memberId) replacedAt.set(node, now);
+        ids.set(node, memberId);
+      }
+      for (const [node, at] of replacedAt) if (now - at >= REPLACED_MS) replacedAt.delete(node);
       for (const [node, times] of seen) {
         for (const { voters, listedAt = -Infinity } of fresh)
           if (listedAt > times.listedAt && voters?.includes(node) === true) times.listedAt = listedAt;
@@ -26,7 +37,9 @@ export const createAttendance = () => {
     /** Also true if we didn't see it work lately, as after our own restart. */
     hasFailed: (node: NodeId): boolean => {
       const times = seen.get(node);
-      return times === undefined || times.listedAt - times.workedAt >= STILL_LISTED_MS;
+      return (
+        times === undefined || replacedAt.has(node) || times.listedAt - times.workedAt >= STILL_LISTED_MS
+      );
     },
   };
 };

@@ -178,7 +178,7 @@ export class Operator {
 
   /** Puts the password where Quorate reads it. */
   async storePassword(password: string): Promise<void> {
-    writeFileSync(this.secrets.passwordFile, password);
+    writeFileSync(this.secrets.passwordFile, this.system.chosenPassword?.() ?? password);
     await this.#monitor.product?.change('POST /-/reload');
   }
 

@@ -22,6 +22,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly write: (running: readonly Member[]) => Promise<unknown>;
   /** Gives Quorate's user this password, and no other. Absent: Quorate needs none. */
   readonly setPassword?: (password: string, all: readonly Member[]) => Promise<unknown>;
+  /** The password that `setPassword` has really set, if the system chooses it. */
+  readonly chosenPassword?: () => string | undefined;
   /** Makes a member use the new certificate. Absent: that takes a restart. */
   readonly reloadCertificate?: (member: Member) => Promise<unknown>;
   readonly clientPort: number;

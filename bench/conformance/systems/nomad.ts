@@ -17,11 +17,9 @@ const WRITE_POLICY = `namespace "default" {
 
 const TokenSchema = z.object({ AccessorID: z.string(), SecretID: z.string() });
 
-export const secured: Secured = ({ folder, ca, cert, key }) => {
+export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
   const management = randomUUID();
-  /** Nomad chooses its tokens itself, so Quorate doesn't get the operator's password. */
-  const tokenFile = `${folder}/nomad.token`;
-  let accessor: string | null = null;
+  let token: z.infer<typeof TokenSchema> | null = null;
   const nomad = ([at]: readonly Member[], args: readonly string[], timeoutMs?: number): Promise<string> => {
     const environment = [`NOMAD_ADDR=https://${at?.address}:4646`, `NOMAD_CACERT=${ca}`];
     return run(['env', ...environment, `NOMAD_TOKEN=${management}`, NOMAD, ...args], timeoutMs);
@@ -57,16 +55,16 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
       seeds: [`${seed?.address}:4646`],
       scheme: 'https',
       tls_config: { ca_file: ca },
-      authorization: { credentials_file: tokenFile },
+      authorization: { credentials_file: passwordFile },
     }),
     write: (running) =>
       nomad(running, ['var', 'put', '-force', 'now', `value=${Date.now()}${VALUE}`], WRITE_MS),
     setPassword: async (_password, all) => {
-      const { AccessorID, SecretID } = await createToken(all, 'quorate', POLICY);
-      if (accessor !== null) await nomad(all, ['acl', 'token', 'delete', accessor]);
-      accessor = AccessorID;
-      writeFileSync(tokenFile, SecretID);
+      const next = await createToken(all, 'quorate', POLICY);
+      if (token !== null) await nomad(all, ['acl', 'token', 'delete', token.AccessorID]);
+      token = next;
     },
+    chosenPassword: () => token?.SecretID,
     clientPort: 4646,
     replicationPort: 4647,
     leads: async (member) => (await nomad([member], ['agent-info'])).includes('leader = true'),

@@ -53,6 +53,8 @@ export interface Adapter<Own extends string = never> {
   readonly groups?: GroupUnit;
   /** Each group needs its own majority, which limits the margin. `held`: a member reports only those that it holds. */
   readonly groupMajorities?: 'listed' | 'held';
+  /** Each group works for as long as one copy is left, which limits the margin. */
+  readonly groupsNeedCopy?: true;
   /** Absent: entries. */
   readonly logUnit?: LogUnit;
   /** Log indexes begin again in every term. */

@@ -37,6 +37,7 @@ export const createView = (
     peerSilenceMs: adapter.peerSilenceMs,
     groups: adapter.groups,
     groupMajorities: adapter.groupMajorities,
+    groupsNeedCopy: adapter.groupsNeedCopy ?? false,
     areGroupsWhole: groupEndpoints(adapter).some(({ ofCluster }) => ofCluster === true),
     ofCluster: Object.keys(adapter.endpoints).filter((name) => adapter.endpoints[name]?.ofCluster === true),
     hasReplicaSets: endpointsWith(adapter, 'replicaSets').length > 0,

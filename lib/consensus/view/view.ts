@@ -72,6 +72,7 @@ export interface ViewOptions {
   readonly peerSilenceMs: Ms;
   readonly groups?: GroupUnit | undefined;
   readonly groupMajorities?: Adapter['groupMajorities'] | undefined;
+  readonly groupsNeedCopy?: boolean;
   /** Whether each member counts the replication groups of the whole cluster. */
   readonly areGroupsWhole?: boolean;
   /** How long reports about replication groups count as current. */
@@ -355,7 +356,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const groups = currentGroups(replication?.summary() ?? null, now, options);
       const input: GroupQuorumInput = {
         groupsSpare:
-          groups !== null && (options.groupMajorities !== undefined || options.groups === 'index-shard')
+          groups !== null && (options.groupMajorities !== undefined || options.groupsNeedCopy === true)
             ? replication?.spare()
             : undefined,
         rules,

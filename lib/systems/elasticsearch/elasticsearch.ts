@@ -123,6 +123,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     },
   },
   groups: 'index-shard',
+  groupsNeedCopy: true,
   termKind: 'term',
   leadership: 'controllers',
   electionTimeoutMs: 2000,

@@ -1,7 +1,7 @@
 import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { sameTerm } from '#lib/model/clusters/term.ts';
+import { sameTenure } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** A leader hands over before it stops, or is replaced afterwards. */
@@ -29,7 +29,8 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
     follow: (drafts: readonly EventDraft[], status: ClusterStatus, now: Ms): EventDraft[] => {
       const elected = drafts.find(({ kind }) => kind === 'leader.elected');
       // A leader that is back in its own term was only out of our sight.
-      const isBack = elected?.node === leader && term !== null && sameTerm(term, status.leader?.term ?? null);
+      const isBack =
+        elected?.node === leader && term !== null && sameTenure(term, status.leader?.term ?? null);
       const found = wasKnown && !isBack ? undefined : elected;
       if (elected !== undefined) term = status.leader?.term ?? null;
       if (elected !== found) {

@@ -19,3 +19,7 @@ export const compareTerm = (a: Term, b: Term): number =>
 /** Whether both terms are equal, or both are null. */
 export const sameTerm = (a: Term | null, b: Term | null): boolean =>
   a === null || b === null ? a === b : compareTerm(a, b) === 0;
+
+/** Whether a leader that has both terms wasn't elected in between. A view changes whenever any member comes or goes. */
+export const sameTenure = (a: Term | null, b: Term | null): boolean =>
+  a?.kind === 'view' ? a.major === b?.major : sameTerm(a, b);

@@ -40,3 +40,23 @@ void test('a primary that finishes no commit accepts no writes, unlike one that 
     'healthy',
   );
 });
+
+void test('a new view under the same primary is no change of the leader', () => {
+  let changes;
+  const moments = simulate(mysqlGroupReplication, {
+    inspect: ({ groups }) => void (changes = groups.get('simulated')?.leaderChanges()),
+    port: 3306,
+    members: 1,
+    endMs: 8000,
+    respond: responding((_i, _request, tMs) =>
+      groupStatusOf(
+        [['a', 'g', '1', '0', 'g:1-7']],
+        [['a', '10.77.0.1', '3306', 'ONLINE', 'PRIMARY', `1:${tMs < 0 ? 1 : 2}`, 'g:7']],
+      ),
+    ),
+  });
+  const [first, last] = [moments[0]?.cluster, moments.at(-1)?.cluster];
+  assert.deepEqual([first?.status.leader?.term?.text, last?.status.leader?.term?.text], ['1', '2']);
+  assert.equal(last?.status.leader?.since, first?.status.leader?.since);
+  assert.equal(changes, 0);
+});

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { sameTerm } from '#lib/model/clusters/term.ts';
+import { sameTenure } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -28,9 +28,9 @@ export const createTenure = (restored: ClusterStatus['leader']) => {
         const isSame =
           leader !== null &&
           leader.node === found.node &&
-          (leader.term === null || sameTerm(leader.term, found.term));
+          (leader.term === null || sameTenure(leader.term, found.term));
         if (!isSame || leader === null) leader = { node: found.node, term: found.term, since: wall };
-        else if (leader.term === null) leader = { ...leader, term: found.term };
+        else leader = { ...leader, term: found.term };
         leaderlessSince = null;
         return { ...found, since: leader.since };
       }

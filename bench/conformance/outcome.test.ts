@@ -75,6 +75,7 @@ test('an outage must be paged within 20 s, and not be called healthy afterwards'
   assert.deepEqual(mistakesOf({}, 39_000, 39_000), []);
   assert.deepEqual(mistakesOf({}, 41_000), ['no critical alert in time']);
   assert.deepEqual(mistakesOf({}, 39_000, 41_000), ['called it working during the outage']);
+  assert.deepEqual(mistakesOf({}, 39_000, 44_050), [], 'no write that began later has failed');
 });
 
 test('a stop that ends writes counts against those that allowed it', () => {

@@ -148,12 +148,14 @@ const findingOf = (expected: Expectations, course: Course, watched: Watched): Fi
   const notices = watched.notices().filter(({ name }) => !name.startsWith('Certificate'));
   const verdicts = watched.verdicts.filter(({ at }) => at >= period.from);
   const alert = firstCritical(notices, { from, to: period.to });
+  // A write that began before a failover may hang on after it.
+  const lastFailedAt = writes.find(({ to }) => to === outage?.to)?.from ?? 0;
   const firing = notices.filter(({ isFiring }) => isFiring);
   const { mayOnlyPage, mustWarn } = expected;
   const mistakes: Record<Mistake, boolean> = {
     'no critical alert in time': outage !== undefined && (alert?.at ?? Infinity) > dueAt,
     'called it working during the outage': verdicts.some(
-      (verdict) => verdict.at > dueAt && verdict.at < (outage?.to ?? 0) && claimOf(verdict) === true,
+      (verdict) => verdict.at > dueAt && verdict.at < lastFailedAt && claimOf(verdict) === true,
     ),
     'called it healthy while a member failed its clients':
       course.failsInPart && verdicts.findLast(({ at }) => at <= period.to)?.level === 'healthy',

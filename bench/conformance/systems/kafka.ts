@@ -60,7 +60,9 @@ export const secured: Secured = (secrets) => {
   const client = createJavaClient('KafkaClient', CLASSES, secrets);
   const ask = (command: string, at: readonly Member[], ...args: string[]): Promise<void> =>
     client(command, at.map(brokerOf).join(), ...args);
-  const write = (running: readonly Member[]): Promise<void> => ask('write', running, String(WRITE_MS), VALUE);
+  // Of several addresses, a new producer picks any, and waits for one that is frozen.
+  const write = (running: readonly Member[]): Promise<void> =>
+    ask('write', running.slice(0, 1), String(WRITE_MS), VALUE);
   /** An attempt that timed out may have taken effect. */
   const unlessDone = (error: unknown): void => {
     if (!/DuplicateVoter|VoterNotFound|BrokerIdNotRegistered/.test(String(error))) throw error;

@@ -69,7 +69,12 @@ export const sqlClients = ({
       await Promise.race([once(connection, 'error'), signal.aborted || once(signal, 'abort')]);
       await connection.end();
     },
+    // With the same `ssl`, the library would resume a TLS session, and never see that the certificate has expired.
     insert: (member, signal) =>
-      runSql(asApp(member), [`INSERT INTO shop.orders (value) VALUES ('${VALUE}')`], signal),
+      runSql(
+        { ...asApp(member), ssl: { ...ssl } },
+        [`INSERT INTO shop.orders (value) VALUES ('${VALUE}')`],
+        signal,
+      ),
   };
 };

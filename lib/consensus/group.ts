@@ -319,7 +319,7 @@ export const createGroup = (
   const ids = plan.members.map(({ node }) => node);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
-  const logins = createRefusedLogins(adapter);
+  const logins = createRefusedLogins(adapter, view.known);
   const noveltyOf = createNovelty();
   let novelty: Novelty = 'news';
   const findObstacle = (node: NodeId): MemberObstacle | null =>

@@ -9,8 +9,10 @@ import { serveDenyingMysql, serveTcp } from '#lib/probes/testdata/greeting-serve
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
+import { serveMongodb } from './mongodb/testdata/server.ts';
 import { probeOnce } from './service/probe-once.ts';
 import { createProber } from './service/probers.ts';
+import { checkOnce } from './testdata/client-check.ts';
 import { record, SERVERS } from './testdata/login-servers.ts';
 
 const count = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
@@ -108,4 +110,14 @@ test('during a pause, the refusal stands only while the server is there', async 
     stop();
     assert.equal((await probe()).outcome, 'refused');
   }
+});
+
+test('a client check reports a password that was changed, which a held connection wouldn’t notice', async () => {
+  const access = { authorization: `Basic ${btoa('quorate:old')}`, tls: null };
+  const { port } = await serveMongodb(() => ({ ok: 0, code: 18, errmsg: 'Authentication failed.' }));
+  for (const target of [
+    { system: 'kafka', port: await SERVERS.kafka('new') },
+    { system: 'mongodb', port },
+  ])
+    assert.equal((await checkOnce({ ...target, access })).isLoginRefused, true, target.system);
 });

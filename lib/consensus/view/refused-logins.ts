@@ -1,8 +1,10 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 
+import { takesWrites } from '../readings/adapter.ts';
 import type { Adapter } from '../readings/adapter.ts';
 
 /** How systems say it whose responses have no status. */
@@ -20,10 +22,10 @@ const refusalIn = ({ outcome, status, error }: ProbeAnswer, reading: Reading): s
 };
 
 /** Follows which members refuse Quorate's credentials. The write check has a finding of its own. */
-export const createRefusedLogins = ({ endpoints }: Adapter) => {
+export const createRefusedLogins = (adapter: Adapter, known: (node: NodeId) => Fields) => {
   /** The probe of an endpoint of the leader moves from member to member. */
   const keyOf = ({ key, reads }: ProbeSpec): string =>
-    reads !== null && endpoints[reads]?.ofLeader === true ? reads : key;
+    reads !== null && adapter.endpoints[reads]?.ofLeader === true ? reads : key;
   const refused = new Map<string, { readonly node: NodeId; readonly error: string }>();
   const note = (spec: ProbeSpec, error: string | null): void =>
     void (error === null || !hasLogin(spec)
@@ -34,8 +36,13 @@ export const createRefusedLogins = ({ endpoints }: Adapter) => {
       note(spec, refusalIn(answer, reading)),
     takeCheck: (spec: ProbeSpec, result: ClientResult | null): void =>
       note(spec, result?.isLoginRefused === true ? (result.error ?? '') : null),
-    /** The error of each such member, verbatim. */
+    /** The error of each such member, verbatim. One that serves no clients, such as an arbiter, may know no users. */
     errors: (): ReadonlyMap<NodeId, string> =>
-      new Map(refused.values().map(({ node, error }) => [node, error])),
+      new Map(
+        refused
+          .values()
+          .filter(({ node }) => takesWrites(adapter, known(node)))
+          .map(({ node, error }) => [node, error]),
+      ),
   };
 };

@@ -8,24 +8,27 @@ import { simulate } from '../testdata/simulate.ts';
 import { mongodb } from './mongodb.ts';
 import { serveMongodb } from './testdata/server.ts';
 
-/** Before and after a member is killed. The last one is an arbiter. */
+/** The last member is an arbiter. */
+const helloIn = (members: number) =>
+  responding((i) => ({
+    setName: 'rs',
+    me: `n${i}`,
+    primary: 'n1',
+    hosts: Array.from({ length: members - 1 }, (_, n) => `n${n + 1}`),
+    arbiters: [`n${members}`],
+    isWritablePrimary: i === 1,
+    secondary: i > 1 && i < members,
+    arbiterOnly: i === members,
+  }));
+
+/** Before and after a member is killed. */
 const verdicts = (members: number, killed: string): string[] => {
-  const hosts = Array.from({ length: members - 1 }, (_, i) => `n${i + 1}`);
   const moments = simulate(mongodb, {
     port: 27_017,
     members,
     endMs: 7000,
     killed: { [killed]: 0 },
-    respond: responding((i) => ({
-      setName: 'rs',
-      me: `n${i}`,
-      primary: 'n1',
-      hosts,
-      arbiters: [`n${members}`],
-      isWritablePrimary: i === 1,
-      secondary: i > 1 && i < members,
-      arbiterOnly: i === members,
-    })),
+    respond: helloIn(members),
   });
   return [moments[0], moments.at(-1)].map((moment) => {
     const { quorum, sentence } = moment?.cluster.status ?? assert.fail();
@@ -52,4 +55,20 @@ void test('the write check waits for a majority, which only some clients do if t
     const { outcome, isPartial = false } = await checkOnce({ system: 'mongodb', port, write: WRITE });
     assert.deepEqual([outcome, isPartial], ['failed', arbiters.length > 0]);
   }
+});
+
+void test('a refused login is reported, but not that of an arbiter, which has no users', () => {
+  const refusing = (...members: string[]) =>
+    simulate(mongodb, {
+      port: 27_017,
+      endMs: 7000,
+      settings: { basic_auth: { username: 'quorate', password: 'secret' } },
+      respond: (member, target, tMs) =>
+        members.includes(member) && 'request' in target && target.request !== 'hello'
+          ? { outcome: 'http-status', status: 401, error: 'Authentication failed.' }
+          : helloIn(3)(member, target, tMs),
+    })
+      .at(-1)
+      ?.cluster.status.findings?.find(({ kind }) => kind === 'login-refused')?.subjects;
+  assert.deepEqual([refusing('n3'), refusing('n2', 'n3')], [undefined, ['n2']]);
 });

@@ -125,7 +125,7 @@ export const mongodb: System = {
     hosts: { ...SELDOM, protocol: 'mongodb', request: 'hello' },
     status: { ...SELDOM, protocol: 'mongodb', request: 'replSetGetStatus', needsLogin: true, optional: true },
   },
-  clients: { writers: 'leader', roleWithoutWrites: 'arbiter', write: 'own' },
+  clients: { writers: 'leader', roleWithoutWrites: 'arbiter', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'hello',
   fields: { hello, config, hosts, status },

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { API } from '@platformatic/kafka';
 
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
-import { ClientError, failureOf } from '#lib/probes/client-attempt.ts';
+import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/client-step.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
@@ -13,7 +13,7 @@ import type { SystemClient } from '#lib/systems/service/clients.ts';
 import { WRITE_TOPIC } from '../kafka.ts';
 import type { Library } from '../partitions.ts';
 import { callOver, describeBrokers, METADATA_API } from '../requests.ts';
-import { connectKafka, describeError } from './connection.ts';
+import { connectKafka, describeError, UNAUTHORIZED } from './connection.ts';
 
 const UNKNOWN_TOPIC = 3;
 const TOPIC_EXISTS = 36;
@@ -49,7 +49,8 @@ const open = async (attempt: Attempt) => {
     return { library, call, isBroker: apiKeys.some(({ apiKey }) => apiKey === METADATA_API) };
   } catch (cause) {
     if (signal.aborted) throw new ClientError('unreachable', 'no connection in time');
-    const { outcome, error } = describeError(cause);
+    const { outcome, error, status } = describeError(cause);
+    if (status === UNAUTHORIZED) throw new LoginRefused(error);
     throw new ClientError(outcome === 'tls' || outcome === 'http-status' ? 'denied' : 'unreachable', error);
   }
 };

@@ -198,7 +198,7 @@ export const connectKafka = async (
 };
 
 /** Status of a response that rejects our credentials. */
-const UNAUTHORIZED = 401;
+export const UNAUTHORIZED = 401;
 
 /** Codes of the library's own errors; all others are those of Node. */
 const LIBRARY_CODE = /^PLT_KFK_/;

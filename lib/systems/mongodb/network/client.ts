@@ -18,6 +18,25 @@ const Hello = z.object({ arbiters: z.array(z.string()).default([]) });
 /** The rest of the timeout is for the login and the error. */
 const WAITING_SHARE = 0.8;
 
+const translated = (cause: unknown): unknown => {
+  if (!(cause instanceof MongoError)) return cause;
+  if (cause.code === AUTHENTICATION_FAILED) return new LoginRefused(cause.message.slice(0, 200));
+  const outcome = cause.isDenied || cause.code === BAD_NAME ? 'denied' : 'failed';
+  // A denial quotes the whole command.
+  return new ClientError(outcome, cause.message.replace(/ \{.*/s, '').slice(0, 200));
+};
+
+/** Logs in, since the connections of the probes outlive a change of the password. */
+const read: ClientRequest = async (attempt) => {
+  try {
+    const { run } = await openSession(await connect(attempt), attempt.target.access);
+    await run({ hello: 1, $db: 'admin' });
+    return { did: 'connect' };
+  } catch (cause) {
+    throw translated(cause);
+  }
+};
+
 /** Updates one document, and waits until a majority has it. */
 const write: ClientRequest = async (attempt) => {
   const { target, clock } = attempt;
@@ -46,12 +65,8 @@ const write: ClientRequest = async (attempt) => {
     if (problem !== undefined) throw new MongoError(problem);
     return { durationMs: clock.mono() - began };
   } catch (cause) {
-    if (!(cause instanceof MongoError)) throw cause;
-    if (cause.code === AUTHENTICATION_FAILED) throw new LoginRefused(cause.message.slice(0, 200));
-    const outcome = cause.isDenied || cause.code === BAD_NAME ? 'denied' : 'failed';
-    // A denial quotes the whole command.
-    throw new ClientError(outcome, cause.message.replace(/ \{.*/s, '').slice(0, 200));
+    throw translated(cause);
   }
 };
 
-export const client: SystemClient = { write };
+export const client: SystemClient = { read, write };

@@ -18,10 +18,15 @@ const WRITES_IN_A_ROW = 4;
 const askToStop = ({ address }: Member, { product }: Watcher): Promise<StopAnswerDto> =>
   product.get(`/api/ok-to-stop?host=${address}`);
 
+/** A yes for a member that is down in an outage promises nothing. */
+const isPromise = ({ answer, clusters }: StopAnswerDto): boolean =>
+  answer === 'yes' && clusters.every(({ reason }) => reason.code !== 'stop.already-down');
+
 /** The watchers whose ok-to-stop says yes to the host of a member. */
 const allowing = async (member: Member, { watchers }: Scene): Promise<Watcher[]> => {
   const answers = await Promise.all(watchers.map((watcher) => askToStop(member, watcher)));
-  return watchers.filter((_, i) => answers[i]?.answer === 'yes');
+  const promises = answers.map(isPromise);
+  return watchers.filter((_, i) => promises[i]);
 };
 
 const reasonsFor = async (members: readonly Member[], { watchers }: Scene): Promise<string> => {

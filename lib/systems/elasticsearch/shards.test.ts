@@ -118,3 +118,10 @@ test('status red counts only from the master: a node that is cut off finds all s
   };
   assert.deepEqual([levelWith(1), levelWith(3)], ['at-risk', 'healthy']);
 });
+
+test('without most nodes, nothing shows that the shards still work', () => {
+  const respond = responding(searchCluster(() => ({ indices })));
+  const moments = simulate(elasticsearch, { port: 9200, endMs: 5000, killed: { n1: 0, n2: 0 }, respond });
+  const { code, params } = moments.at(-1)?.cluster.status.sentence ?? assert.fail();
+  assert.deepEqual([code, params.lack], ['verdict.quorum-lost', 'metadata']);
+});

@@ -91,9 +91,9 @@ const runSystem = async (file: string): Promise<boolean> => {
   let isRight = true;
   let cluster: Cluster | null = null;
   for (const fault of FAULTS) {
-    const { name, needs } = fault;
+    const { name, appliesTo } = fault;
     if (!starts.some((start) => name.startsWith(start))) continue;
-    if (needs !== undefined && system[needs] === undefined) continue;
+    if (appliesTo?.(system) === false) continue;
     try {
       cluster ??= await startCluster(secured, values.built);
       const { outcome, recording, isHealthy } = await runTrial(fault, cluster, values.save);

@@ -23,8 +23,8 @@ export interface Fault extends Expectations {
   readonly meaning: string;
   /** A majority includes the leader. */
   readonly on: 'leader' | 'follower' | 'majority' | 'all' | 'none';
-  /** It is left out for systems without this. */
-  readonly needs?: keyof SecuredSystem;
+  /** Absent: it applies to every system. */
+  readonly appliesTo?: (system: SecuredSystem) => boolean;
   /** Changes the cluster before Quorate starts. */
   readonly prepare?: (operator: Operator) => Promise<unknown>;
   /** For a fault that begins by itself. */
@@ -114,6 +114,7 @@ export const FAULTS: readonly Fault[] = [
     name: 'expired-certificate',
     meaning: 'The certificate of all members expires.',
     on: 'all',
+    appliesTo: ({ lacksTls }) => lacksTls !== true,
     prepare: async (operator) => operator.system.reloadCertificate ?? operator.renew(VALID_MS.restarted),
     awaitBeginning: async (operator) => {
       if (operator.system.reloadCertificate !== undefined) await operator.renew(VALID_MS.reloaded);
@@ -140,7 +141,7 @@ export const FAULTS: readonly Fault[] = [
     meaning:
       'Quorate’s password or token stops working. That must raise a warning, and may page only if nothing can be read.',
     on: 'none',
-    needs: 'setPassword',
+    appliesTo: ({ setPassword }) => setPassword !== undefined,
     // A monitor that can read nothing at all must page.
     mayOnlyPage: ['ClusterUnknown'],
     mustWarn: 'LoginRefused',

@@ -10,7 +10,8 @@ import { ALERT_MS, gapsIn } from './outcome.ts';
 import type { Stop } from './outcome.ts';
 import type { Scene, Watcher } from './scene.ts';
 
-const RECOVERY_MS: Ms = 90_000;
+/** Several servers in Java may start at once. */
+const RECOVERY_MS: Ms = 150_000;
 /** A margin must have stood for this long. */
 const STEADY_MS: Ms = 5000;
 const WRITES_IN_A_ROW = 4;

@@ -24,6 +24,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly setPassword?: (password: string, all: readonly Member[]) => Promise<unknown>;
   /** The password that `setPassword` has really set, if the system chooses it. */
   readonly chosenPassword?: () => string | undefined;
+  /** This build can't encrypt. */
+  readonly lacksTls?: true;
   /** Makes a member use the new certificate. Absent: that takes a restart. */
   readonly reloadCertificate?: (member: Member) => Promise<unknown>;
   readonly clientPort: number;

@@ -110,7 +110,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       }),
     }),
     write: (running) => call(running, 'PUT /orders/_doc/now', { value: `${Date.now()}${VALUE}` }, WRITE_MS),
-    ...(IS_ELASTIC && { setPassword }),
+    ...(IS_ELASTIC ? { setPassword } : { lacksTls: true }),
     clientPort: 9200,
     replicationPort: 9300,
     leads: async (member) => (await call([member], 'GET /_cat/master?h=node')) === member.name,

@@ -20,9 +20,7 @@ export const SEARCH_VERSION = ['sh', '-c', `ls ${HOME}/lib | grep -o '^${NAME}-[
 /** Neither runs as root. */
 const AS_NOBODY =
   process.getuid?.() === 0 ? ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] : [];
-/** For a quick start. */
-const JAVA_OPTIONS =
-  '-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-BytecodeVerificationRemote';
+const JAVA_OPTIONS = '-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1';
 
 const loopbackOf = ({ address }: Member): string => address.replace(/^\d+/, '127');
 

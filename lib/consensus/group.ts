@@ -32,7 +32,7 @@ import { readingOf, reportOf } from './readings/reading-of.ts';
 import type { Read } from './readings/reading-of.ts';
 import { createRepeatedBodies } from './readings/repeated-bodies.ts';
 import { judge } from './verdict/verdict.ts';
-import { createBlindSpots } from './view/blind-spots.ts';
+import { createBlindSpots, withUnprovenMargin } from './view/blind-spots.ts';
 import { basisOf } from './view/clients/basis.ts';
 import type { Basis } from './view/clients/basis.ts';
 import { createClientChecks, resultOf } from './view/clients/client-checks.ts';
@@ -409,13 +409,15 @@ export const createGroup = (
         identity?.follow(shown, { ...snapshot.evidence, writable: clients.writable }, liveness, mono) ?? {};
       const unread = unreadableIn(cluster, liveness);
       const unclean = elections.events();
+      const dataError = blindSpots.error(cluster, mono);
       const judged = judge({
-        cluster,
+        cluster:
+          dataError !== null && adapter.groupMajorities !== undefined ? withUnprovenMargin(cluster) : cluster,
         nodes: plainMembers(plan, liveness),
         liveness,
         unreadable: unread,
         view: snapshot,
-        dataError: blindSpots.error(cluster, mono),
+        dataError,
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
         uncounted,
         refusedLogins: logins.errors(),

@@ -36,6 +36,8 @@ export const createBlindSpots = (
   const last = new Map<string, Pick<Reading, 'error' | 'observedAt'> & { readonly isLasting: boolean }>();
   let wasRead = false;
   let failing: Failing | null = null;
+  /** The members at which a shared endpoint has timed out since any last answered it. */
+  const hanging = new Set<NodeId>();
   /** Of the members that have reported on their data. Null: they still do. */
   const failingAt = new Map<NodeId, Failing | null>();
   const errorAt = (now: Ms): string | null => {
@@ -48,6 +50,8 @@ export const createBlindSpots = (
       const { node, endpoint, error, isDenied, observedAt } = reading;
       if (shared.includes(endpoint)) {
         failing = continued(failing, reading);
+        if (error === null) hanging.clear();
+        else if (error === 'timeout') hanging.add(node);
         if (isDivided && (error === null || failingAt.has(node)))
           failingAt.set(node, continued(failingAt.get(node), reading));
       }
@@ -63,6 +67,10 @@ export const createBlindSpots = (
         const error = lastingError(failingAt.get(node));
         if (error !== null) return `${node}: ${error}`;
       }
+      // Two members that answer all else are waiting for a third, which they haven't missed yet.
+      const waiting =
+        hanging.size > 1 ? members.filter((each) => hanging.has(each.node) && each.readError === null) : [];
+      if (waiting.length > 1) return 'timeout';
       // Controllers may be monitored without the servers that hold the data.
       const holdsData =
         wasRead ||
@@ -72,4 +80,11 @@ export const createBlindSpots = (
       return holdsData ? errorAt(now) : null;
     },
   };
+};
+
+/** Where each replication group needs its own majority, nothing shows a spare member while those groups can't be read. */
+export const withUnprovenMargin = (cluster: ClusterState): ClusterState => {
+  const { quorum } = cluster;
+  if (quorum === null || quorum.margin.pessimistic <= 0) return cluster;
+  return { ...cluster, quorum: { ...quorum, margin: { ...quorum.margin, pessimistic: 0 } } };
 };

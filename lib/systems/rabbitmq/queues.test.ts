@@ -97,3 +97,30 @@ void test('a quorum queue with too few members leaves no margin, unlike a classi
   const quorum = (members: string[]) => ({ ...replicated('quorum', members), online: members });
   assert.deepEqual([quorum(ALL), classic, quorum(['r@3'])].map(marginWith), [1, 1, 0]);
 });
+
+test('while the API hangs at several nodes, as it does when one is cut off, no margin is promised', () => {
+  const statusWith = (hanging: readonly string[]) => {
+    const moments = simulate(rabbitmq, {
+      port: 15_692,
+      endMs: 21_000,
+      settings: { basic_auth: { username: 'quorate', password: 'q' } },
+      respond: (member, target, tMs) => {
+        const url = 'url' in target ? target.url : '';
+        const metrics = [
+          `rabbitmq_identity_info{rabbitmq_node="r@${member.slice(1)}"} 1`,
+          'rabbitmq_raft_term{module="rabbit_khepri"} 1',
+        ];
+        if (url.includes('/metrics')) return { body: `${metrics.join('\n')}\n` };
+        if (!url.includes('/api/queues')) return { body: '[]' };
+        const queue = { ...replicated('quorum', ALL), name: 'q', vhost: '/', online: ALL, state: 'running' };
+        return tMs > 0 && hanging.includes(member)
+          ? { outcome: 'timeout', status: null, afterMs: 5000 }
+          : { body: JSON.stringify([queue]) };
+      },
+    });
+    const { level, quorum } = moments.at(-1)?.cluster.status ?? assert.fail();
+    return [level, quorum?.margin];
+  };
+  assert.deepEqual(statusWith(['n1', 'n2', 'n3']), ['unknown', { optimistic: 1, pessimistic: 0 }]);
+  assert.deepEqual(statusWith(['n1']), ['healthy', { optimistic: 1, pessimistic: 1 }]);
+});

@@ -86,7 +86,7 @@ const elections: Rules = {
 /** The default topic of the write check. */
 export const WRITE_TOPIC = 'quorate-write-check';
 
-/** Kafka 4.0 and later without ZooKeeper (KRaft), by its own protocol. */
+/** Kafka 3.9 and later without ZooKeeper (KRaft), by its own protocol. */
 export const kafka: System = {
   id: 'kafka',
   name: 'Kafka',

@@ -152,6 +152,29 @@ test('a broker lists the controllers and all brokers, even those out of service'
   });
 });
 
+test('in Kafka 3.9, a broker that has left the list stays a member while it has replicas', async () => {
+  const place = (id: number, isFenced = false) => ({ id, host: `10.0.0.${id}`, port: 9092, isFenced });
+  const brokersIn = async (brokers: readonly ReturnType<typeof place>[], replicas: readonly number[]) => {
+    const topics = { orders: [{ leader: 4, replicas, inSync: [4] }] };
+    const state = { role: 'broker', newest: [2, 1], controllers: CONTROLLERS, quorum: LOG } as const;
+    const said = (await read({ ...state, brokers, topics }, 'members')) as {
+      members: { id: string }[];
+      clientAddresses: string[];
+    };
+    return [said.members.map(({ id }) => id).join(' '), said.clientAddresses.length];
+  };
+  assert.deepEqual(await brokersIn([place(4), place(5)], [4, 5]), ['1 2 3 4 5', 2]);
+  assert.deepEqual(await brokersIn([place(4), place(5, true)], [4, 5]), ['1 2 3 4 5', 1]);
+  assert.deepEqual(await brokersIn([place(4), place(5, true)], [4]), ['1 2 3 4', 1]);
+});
+
+test('a version before 3.9 is named, with what reads it', async () => {
+  for (const role of ['broker', 'controller'] as const)
+    assert.deepEqual(await read({ role, newest: [1, 1] }, 'member'), {
+      denial: 'it is older than Kafka 3.9; use `system: kafka-exporter`',
+    });
+});
+
 const TOPICS: KafkaState = {
   role: 'broker',
   topics: {

@@ -2,6 +2,8 @@ import type { Connection } from '@platformatic/kafka';
 
 import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 
+import { isOlderThan, listBrokers } from './brokers.ts';
+import type { ApiKeys } from './brokers.ts';
 import { createConsumerGroupList } from './consumer-groups.ts';
 import { createElectionList } from './elections.ts';
 import { createPartitionList } from './partitions.ts';
@@ -44,12 +46,18 @@ const NOT_LEADER = 6;
 const DENIED = 31;
 export const METADATA_API = 3;
 export const QUORUM_API = 55;
-const BROKERS = 1;
 const CONTROLLERS = 2;
 
 /** Redpanda, and Kafka with ZooKeeper, elect their controller in another way. */
-const NO_QUORUM = {
-  denial: 'it has no KRaft quorum; for Redpanda, set `system: redpanda` and the port of its admin API',
+const NO_QUORUM =
+  'it has no KRaft quorum; for Kafka with ZooKeeper, use `system: kafka-exporter`, and for Redpanda, `system: redpanda` with the port of its admin API';
+/** Its list of the voters has no addresses. */
+const TOO_OLD = 'it is older than Kafka 3.9; use `system: kafka-exporter`';
+
+/** Why a node can't be read; null: it can. */
+const denialBy = (apiKeys: ApiKeys, isBroker: boolean): string | null => {
+  if (isBroker && apiKeys.every(({ apiKey }) => apiKey !== QUORUM_API)) return NO_QUORUM;
+  return isOlderThan(apiKeys, QUORUM_API, 2) ? TOO_OLD : null;
 };
 
 interface Place {
@@ -57,39 +65,6 @@ interface Place {
   readonly port: number;
 }
 const addressOf = ({ host, port }: Place): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
-
-/**
- * DescribeCluster version 2, which also lists brokers that are fenced: without a heartbeat to the controllers for
- * `broker.session.timeout.ms`, and therefore out of service. The library has only version 1.
- */
-export const describeBrokers = (library: Library) =>
-  library.createAPI(
-    60,
-    2,
-    () =>
-      library.Writer.create()
-        .appendBoolean(false)
-        .appendInt8(BROKERS)
-        .appendBoolean(true)
-        .appendTaggedFields(),
-    (_correlationId, _apiKey, _apiVersion, reader) => {
-      const errorCode = (reader.readInt32(), reader.readInt16());
-      return {
-        errorCode,
-        errorMessage: reader.readNullableString(),
-        endpointType: reader.readInt8(),
-        clusterId: reader.readString(),
-        controllerId: reader.readInt32(),
-        brokers: reader.readArray((broker) => ({
-          brokerId: broker.readInt32(),
-          host: broker.readString(),
-          port: broker.readInt32(),
-          rack: broker.readNullableString(),
-          isFenced: broker.readBoolean(),
-        })),
-      };
-    },
-  );
 
 /** Sends requests over a connection. Errors are part of the response: the caller decides what they mean. */
 export const callOver =
@@ -172,16 +147,17 @@ export const createKafkaReader = (
   const versions = () => call(library.apiVersionsV3.api, 'quorate', '1');
   /** Controllers require the permission Alter for this. */
   const controllers = rarelyIfDenied(() => call(library.describeClusterV1.api, false, CONTROLLERS));
-  const brokers = () => call(describeBrokers(library));
+  let apiKeys: ApiKeys = [];
+  const brokers = () => listBrokers(library, call, apiKeys);
 
   /** Who responds; the same for the life of a connection. */
   let known: { readonly isBroker: boolean; readonly clusterId: string | null } | null = null;
-  let hasQuorum = true;
+  let denial: string | null = null;
   const identify = async () => {
-    const { apiKeys } = await versions();
+    ({ apiKeys } = await versions());
     const isBroker = apiKeys.some(({ apiKey }) => apiKey === METADATA_API);
-    hasQuorum = !isBroker || apiKeys.some(({ apiKey }) => apiKey === QUORUM_API);
-    if (!hasQuorum) return (known = { isBroker, clusterId: null });
+    denial = denialBy(apiKeys, isBroker);
+    if (denial !== null) return (known = { isBroker, clusterId: null });
     const { clusterId } = await (isBroker ? brokers() : controllers());
     return (known = { isBroker, clusterId: clusterId === '' ? null : clusterId });
   };
@@ -266,11 +242,11 @@ export const createKafkaReader = (
   return {
     read: async (request) => {
       known ??= await identify();
-      return hasQuorum ? requests[request]() : NO_QUORUM;
+      return denial === null ? requests[request]() : { denial };
     },
     controllers: async () => (await quorum()).nodes.flatMap(({ listeners }) => listeners.map(addressOf)),
     voterAt: async (address) => {
-      if (!(known ?? (await identify())).isBroker || !hasQuorum) return null;
+      if (!(known ?? (await identify())).isBroker || denial !== null) return null;
       const id = (await quorum()).nodes.find(({ listeners }) =>
         listeners.some((each) => addressOf(each).toLowerCase() === address),
       )?.nodeId;
@@ -285,7 +261,7 @@ export const createKafkaReader = (
     },
     brokers: async () => {
       const { isBroker } = known ?? (await identify());
-      if (!isBroker || !hasQuorum) return null;
+      if (!isBroker || denial !== null) return null;
       return (await brokers()).brokers.filter(({ isFenced }) => !isFenced).map(addressOf);
     },
   };

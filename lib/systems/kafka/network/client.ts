@@ -10,9 +10,10 @@ import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/client-step.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
+import { listBrokers } from '../brokers.ts';
 import { WRITE_TOPIC } from '../kafka.ts';
 import type { Library } from '../partitions.ts';
-import { callOver, describeBrokers, METADATA_API } from '../requests.ts';
+import { callOver, METADATA_API } from '../requests.ts';
 import { connectKafka, describeError, UNAUTHORIZED } from './connection.ts';
 
 const UNKNOWN_TOPIC = 3;
@@ -46,7 +47,7 @@ const open = async (attempt: Attempt) => {
       Promise.race([callOver(library, connection)(api, ...request), timeout]);
     const { apiKeys } = await call(library.apiVersionsV3.api, 'quorate', '1');
     isUnreached = false;
-    return { library, call, isBroker: apiKeys.some(({ apiKey }) => apiKey === METADATA_API) };
+    return { library, call, apiKeys, isBroker: apiKeys.some(({ apiKey }) => apiKey === METADATA_API) };
   } catch (cause) {
     if (signal.aborted) throw new ClientError('unreachable', 'no connection in time');
     const { outcome, error, status } = describeError(cause);
@@ -65,8 +66,8 @@ const describeTopic = async ({ library, call }: Broker, name: string) => {
 
 /** With a partition for each broker. `min.insync.replicas` stays the cluster's default, as for other topics. */
 const createTopic = async (broker: Broker, name: string, { target }: Attempt, signal: AbortSignal) => {
-  const { library, call } = broker;
-  const count = (await call(describeBrokers(library))).brokers.length;
+  const { library, call, apiKeys } = broker;
+  const count = (await listBrokers(library, call, apiKeys)).brokers.length;
   const topic = {
     name,
     numPartitions: count,

@@ -42,6 +42,8 @@ export interface KafkaState {
   readonly sasl?: SaslSetup;
   /** Redpanda, for example, has none. */
   readonly hasQuorum?: false;
+  /** The newest version of DescribeQuorum and of DescribeCluster. Absent: those of Kafka 4. */
+  readonly newest?: readonly [quorum: number, cluster: number];
   /** How much of the controllers' log a broker has applied. */
   readonly appliedOffset?: number;
   readonly brokers?: readonly Place[];
@@ -98,11 +100,11 @@ const STORAGE_ERROR = 56;
 
 type Respond = (state: KafkaState, request: Reader, version: number) => Writer;
 
-const apiVersions: Respond = ({ role, hasQuorum = true, appliedOffset = 0 }) =>
+const apiVersions: Respond = ({ role, hasQuorum = true, appliedOffset = 0, newest = [2, 2] }) =>
   Writer.create()
     .appendInt16(0)
-    .appendArray([API_VERSIONS, ...(role === 'broker' ? [METADATA] : []), ...(hasQuorum ? [DESCRIBE_QUORUM] : [])], (writer, key) =>
-      writer.appendInt16(key).appendInt16(0).appendInt16(9),
+    .appendArray([API_VERSIONS, DESCRIBE_CLUSTER, ...(role === 'broker' ? [METADATA] : []), ...(hasQuorum ? [DESCRIBE_QUORUM] : [])], (writer, key) =>
+      writer.appendInt16(key).appendInt16(0).appendInt16({ [DESCRIBE_QUORUM]: newest[0], [DESCRIBE_CLUSTER]: newest[1] }[key] ?? 9),
     )
     .appendInt32(0)
     // One tagged field: the number 1, with 8 bytes.
@@ -121,7 +123,7 @@ const cluster: Respond = ({ brokers = [], controllers = [], controllerId = -1, d
     .appendInt8(type)
     .appendString('c')
     .appendInt32(controllerId)
-    .appendArray([...(type === CONTROLLERS ? controllers : brokers)], (writer, { id, host, port, isFenced }) => {
+    .appendArray([...(type === CONTROLLERS ? controllers : brokers.filter(({ isFenced }) => version >= 2 || isFenced !== true))], (writer, { id, host, port, isFenced }) => {
       writer.appendInt32(id).appendString(host).appendInt32(port).appendString(null);
       if (version >= 2) writer.appendBoolean(isFenced === true);
     })
@@ -389,7 +391,30 @@ const reassignments: Respond = ({ topics = {}, deniesReassignments = false }) =>
     )
     .appendTaggedFields();
 
+const metadata: Respond = ({ topics = {} }) => {
+  const ids = (writer: Writer, list: readonly number[]): Writer => writer.appendArray([...list], (each, id) => each.appendInt32(id), true, false);
+  return Writer.create()
+    .appendInt32(0)
+    .appendArray([], () => undefined)
+    .appendString('c')
+    .appendInt32(-1)
+    .appendArray(Object.entries(topics), (topic, [name, all]) =>
+      topic
+        .appendInt16(0)
+        .appendString(name)
+        .appendUUID(NO_ID)
+        .appendBoolean(false)
+        .appendArray([...all.entries()], (partition, [index, { leader, replicas, inSync, offline = [] }]) => {
+          partition.appendInt16(0).appendInt32(index).appendInt32(leader).appendInt32(0);
+          for (const list of [replicas, inSync, offline]) ids(partition, list);
+        })
+        .appendInt32(0),
+    )
+    .appendTaggedFields();
+};
+
 const RESPONSES: Readonly<Record<number, Respond>> = {
+  [METADATA]: metadata,
   [FETCH]: fetch,
   [DESCRIBE_LOG_DIRS]: logDirs,
   [LIST_REASSIGNMENTS]: reassignments,

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
+import { createSecureContext } from 'node:tls';
 
 import { connect } from 'amqplib';
 
@@ -36,6 +38,8 @@ export const evaluate = ({ address }: Member, expression: string): Promise<strin
 
 /** Three nodes with one quorum queue, which only listen on the usual ports for TLS. */
 export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
+  /** Saves the many connections that are held a context each, and has the cheapest handshakes. */
+  const secureContext = createSecureContext({ ca: readFileSync(ca), ecdhCurve: 'X25519:P-256' });
   const manage = ([at]: readonly Member[], method: string, path: string, body?: unknown): Promise<string> =>
     run([
       CURL,
@@ -147,7 +151,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
     leads: async (member) =>
       (await call(member, "ra_leaderboard lookup_leader ['%2F_orders']")).includes(`${nameOf(member)}'`),
     holdConnection: async ({ address }, signal) => {
-      const client = await connect(`amqps://admin:admin@${address}`, { ca: [await readFile(ca)] });
+      const client = await connect(`amqps://admin:admin@${address}`, { secureContext });
       client.on('error', () => undefined); // it is closed then
       await Promise.race([once(client, 'close'), signal.aborted || once(signal, 'abort')]);
       await client.close();

@@ -62,7 +62,7 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   },
   'kubernetes-controllers': { left: NO_LINES, seen: 'the scheduler 1.34' },
   mongodb: {
-    left: 'Open connections. Without a login, three log lines for each client check: 18 a minute.',
+    left: 'Open connections. Three log lines for each client check, or seven with a login and TLS: 18 or 42 a minute.',
     written:
       'the database `quorate` with one document. An oplog entry and three lines in the primary’s log for each write.',
     seen: '8.3',

@@ -83,8 +83,27 @@ const hosts: Rules = {
   },
 };
 
-/** Response to `replSetGetStatus`: whom this member hears. */
-const status: Rules = {
+/** The journal is flushed at least twice a second. */
+const UNFLUSHED_MS = 4000;
+
+/** Response to `replSetGetStatus`: whom this member hears, and whether its writes reach its disk. */
+const status: Rules<'appliedAt' | 'durableAt' | 'unflushedSince'> = {
+  appliedAt: { json: 'optimes.lastAppliedWallTime' },
+  // Zero in a member without a journal.
+  durableAt: { json: 'optimes.lastDurableWallTime', map: { 0: null } },
+  unflushedSince: {
+    derive: ({ appliedAt, durableAt }, before) => {
+      if (durableAt == null || !(Number(appliedAt) > Number(durableAt))) return null;
+      return (durableAt === before.durableAt ? before.unflushedSince : null) ?? before.observedAt ?? null;
+    },
+  },
+  // The others go on confirming writes, so nothing else shows that it can't.
+  storageError: {
+    derive: ({ unflushedSince }, { observedAt }) =>
+      typeof unflushedSince === 'number' && Number(observedAt) - unflushedSince >= UNFLUSHED_MS
+        ? 'its journal doesn’t reach the disk'
+        : null,
+  },
   peers: {
     peers: { json: 'members[?self!=true]' },
     fields: {

@@ -84,7 +84,7 @@ export const naming = ({
 export const expiredWriters = (facts: Facts): NodeId[] => {
   const { view, clients, liveness, before } = facts;
   // Until a member was read, the settings of Quorate are as likely to be wrong.
-  if (view === null || view.observedAt === null) return [];
+  if (view === null || view.everRead === 0) return [];
   const leader = view.leader.node ?? before?.leader?.node;
   return subjectsOf(statementsOf(facts, 'certificate-expired').filter((each) => each.isOfClients)).filter(
     (node) => liveness(node).isMaintained !== true && (clients?.writers !== 'leader' || node === leader),

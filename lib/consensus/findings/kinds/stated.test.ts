@@ -79,6 +79,11 @@ test('an expired certificate is an outage for the clients of that member, and no
   }
 });
 
+test('that holds when no member can be read any more', () => {
+  const expired = { outcome: 'tls', status: null, error: 'certificate has expired' } as const;
+  assert.equal(effectOf(statusOf(play({ reply: () => expired }, 20_000))), 'stops-some-writes');
+});
+
 test('a member that ran out of space and stopped isn’t restarted into the same failure', () => {
   const moments = play({
     reply: (member) => (member === 'n2' ? answered('no space left on device') : undefined),

@@ -37,8 +37,13 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Verdict
   // Seeds would be asked over the real network.
   assert.doesNotMatch(JSON.stringify(config), /"seeds"/);
   const byRequest = Map.groupBy(responses, ({ request }) => request);
+  // Any broker of Kafka answers for the whole cluster, whichever member the request is made for.
+  const recordedFor = (target: ProbeTarget): readonly Response[] =>
+    target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'
+      ? responses.filter(({ request }) => request.endsWith(` ${target.request}`))
+      : (byRequest.get(requestOf(target)) ?? []);
   const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
-    const found = nearest(byRequest.get(requestOf(target)) ?? [], tMs);
+    const found = nearest(recordedFor(target), tMs);
     if (found === undefined) return ABSENT;
     return found.outcome === 'timeout' ? null : { ...found, error: found.error ?? '' };
   };

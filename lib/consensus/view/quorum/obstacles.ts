@@ -148,7 +148,9 @@ export const createUncounted = () => {
       if (obstacle === null || view.liveness(node).state === 'down') fell.delete(node);
       if (obstacle === null || !lowersMargin(view, known, node, obstacle)) continue;
       const last = fell.get(node);
-      const since = last?.obstacle === obstacle ? last : { ...now, at: last?.at ?? now.at, obstacle };
+      // One that is back gets the usual time to catch up.
+      const at = obstacle === 'behind' ? now.at : (last?.at ?? now.at);
+      const since = last?.obstacle === obstacle ? last : { ...now, at, obstacle };
       fell.set(node, since);
       // In an idle log, some systems never count the last few entries as applied.
       const isCertain =

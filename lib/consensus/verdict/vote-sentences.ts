@@ -37,7 +37,9 @@ export const quorumLostWording = (facts: ReportedFacts): Wording => {
   const quorum = quorumOf(facts);
   if (hasNoSentinel(quorum)) return noSentinelWording(facts.cluster.name);
   // Only a report on the partitions shows that they still work.
-  const { blocked = quorum.rule === 'controllers' ? null : 'none' } = facts.view.writes.replicas ?? {};
+  const { writes, outlook } = facts.view;
+  const { blocked = quorum.rule === 'controllers' && outlook.groups !== null ? null : 'none' } =
+    writes.replicas ?? {};
   const lack = blocked === null ? 'metadata' : lackOf(quorum);
   const votes = votesOf(facts);
   const sentence = message('verdict.quorum-lost', { lack, ...votes });

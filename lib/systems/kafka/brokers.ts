@@ -53,12 +53,16 @@ const describeAll = (library: Library) =>
     },
   );
 
+/** Asks a broker for the brokers that are in service. */
+export const listServing = (library: Library, call: Call) =>
+  call(library.describeClusterV1.api, false, BROKERS);
+
 /** The brokers last listed by Kafka 3.9, by cluster id. A connection doesn't outlive the broker that it leads to. */
 const lastListed = new Map<string, readonly Broker[]>();
 
 /** Kafka 3.9 lists only the brokers in service. One that has left the list still belongs while it has replicas. */
-const describeServing = async (library: Library, call: Call): Promise<Brokers> => {
-  const { clusterId, brokers: serving } = await call(library.describeClusterV1.api, false, BROKERS);
+const describeRemembered = async (library: Library, call: Call): Promise<Brokers> => {
+  const { clusterId, brokers: serving } = await listServing(library, call);
   const gone = (lastListed.get(clusterId) ?? []).filter((known) =>
     serving.every(({ brokerId }) => brokerId !== known.brokerId),
   );
@@ -74,6 +78,9 @@ const describeServing = async (library: Library, call: Call): Promise<Brokers> =
   return { clusterId, brokers };
 };
 
-/** Asks a broker for all brokers of its cluster, also those that are out of service. */
+/**
+ * Asks a broker for all brokers of its cluster, also those that are out of service. While one is, Kafka 3.9 is also asked for all
+ * topics, so prefer `listServing`.
+ */
 export const listBrokers = (library: Library, call: Call, apiKeys: ApiKeys): Promise<Brokers> =>
-  isOlderThan(apiKeys, CLUSTER_API, 2) ? describeServing(library, call) : call(describeAll(library));
+  isOlderThan(apiKeys, CLUSTER_API, 2) ? describeRemembered(library, call) : call(describeAll(library));

@@ -168,6 +168,20 @@ test('in Kafka 3.9, a broker that has left the list stays a member while it has 
   assert.deepEqual(await brokersIn([place(4), place(5, true)], [4]), ['1 2 3 4', 1]);
 });
 
+test('in Kafka 3.9, only the list of members asks for all topics while a broker is away', async () => {
+  const node = await startKafkaNode({ role: 'broker' });
+  const first = { id: 4, host: '127.0.0.1', port: node.port };
+  const topics = { orders: [{ leader: 4, replicas: [4, 5], inSync: [4] }] };
+  const state = { role: 'broker', newest: [2, 1], controllers: CONTROLLERS, quorum: LOG, topics } as const;
+  node.become({ ...state, brokers: [first, { ...first, id: 5 }] });
+  const probers = [proberOf(node.port, 'consumers'), proberOf(node.port, 'members')];
+  for (const prober of probers) await answerOf(prober);
+  node.become({ ...state, brokers: [first] });
+  for (const prober of [...probers, proberOf(node.port, 'member')])
+    assert.equal((await answerOf(prober)).outcome, 'ok');
+  assert.equal(node.metadataReads(), 1);
+});
+
 test('a version before 3.9 is named, with what reads it', async () => {
   for (const role of ['broker', 'controller'] as const)
     assert.deepEqual(await read({ role, newest: [1, 1] }, 'member'), {

@@ -2,7 +2,7 @@ import type { Connection } from '@platformatic/kafka';
 
 import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 
-import { isOlderThan, listBrokers } from './brokers.ts';
+import { isOlderThan, listBrokers, listServing } from './brokers.ts';
 import type { ApiKeys } from './brokers.ts';
 import { createConsumerGroupList } from './consumer-groups.ts';
 import { createElectionList } from './elections.ts';
@@ -158,7 +158,7 @@ export const createKafkaReader = (
     const isBroker = apiKeys.some(({ apiKey }) => apiKey === METADATA_API);
     denial = denialBy(apiKeys, isBroker);
     if (denial !== null) return (known = { isBroker, clusterId: null });
-    const { clusterId } = await (isBroker ? brokers() : controllers());
+    const { clusterId } = await (isBroker ? listServing(library, call) : controllers());
     return (known = { isBroker, clusterId: clusterId === '' ? null : clusterId });
   };
 
@@ -216,7 +216,7 @@ export const createKafkaReader = (
   };
 
   const serving = async (): Promise<Map<number, Call>> => {
-    const found = (await brokers()).brokers.filter(({ isFenced }) => !isFenced);
+    const found = (await listServing(library, call)).brokers;
     return new Map(found.map((each) => [each.brokerId, callTo(addressOf(each))]));
   };
   const partitions = createPartitionList(library, call, serving, exemptTopics);

@@ -482,6 +482,7 @@ export const startKafkaNode = async (initial: KafkaState, tls?: TlsOptions) => {
       state = next;
     },
     stopListening: (): void => void server.close(),
+    metadataReads: (): number => requests.filter((key) => key === METADATA).length,
     reassignmentReads: (): number => requests.filter((key) => key === LIST_REASSIGNMENTS).length,
     /** How many settings of topics were requested. */
     settingsReads: (): number => requests.filter((key) => key === DESCRIBE_CONFIGS).length,

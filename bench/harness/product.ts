@@ -11,6 +11,8 @@ import { freePort } from './ports.ts';
 import { eventually } from './wait.ts';
 
 const root = path.join(import.meta.dirname, '../..');
+/** The command of an installed package can stand in for the checkout's build. */
+const BUILT = process.env['QUORATE'] ?? 'bin/quorate.ts';
 
 export interface Product {
   readonly url: string;
@@ -53,7 +55,7 @@ export interface ProductOptions {
 export const startProduct = async (options: ProductOptions = {}): Promise<Product> => {
   const dataDir = options.dataDir ?? (await mkdtemp(path.join(tmpdir(), 'quorate-')));
   const port = options.port ?? (await freePort());
-  const { command = ['bin/quorate.ts', 'serve'] } = options;
+  const { command = [BUILT, 'serve'] } = options;
   const args = [...command, '--listen', `127.0.0.1:${port}`];
   if (options.installed === undefined) args.push('--data', dataDir);
   if (options.demo === true) args.push('--demo');

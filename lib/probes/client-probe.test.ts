@@ -12,7 +12,6 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import { WRITE } from '#lib/systems/testdata/client-check.ts';
 
 import { createClientProber } from './client-probe.ts';
-import { queueOf } from './member-queue.ts';
 
 /** The outcome of a write that has these outcomes at the members, in the order in which they are tried. */
 const outcomeOf = async (members: string, isLeader: boolean): Promise<string> => {
@@ -96,42 +95,4 @@ test('a denied check isn’t repeated, unless a certificate had expired', async 
   };
   assert.equal(await secondAfter('permission denied'), 'unreachable');
   assert.equal(await secondAfter('certificate has expired'), 'ok');
-});
-
-test('without a leader, a write that hangs is replaced three times, and only while another member is silent', async () => {
-  const sentWith = async (isSilent: boolean, isLeader = false): Promise<number> => {
-    const connector = createConnector();
-    const heartbeat = { kind: 'heartbeat', name: 'it', send() {}, abort() {} } as const;
-    if (isSilent) queueOf(connector, '127.0.0.1', 2).keep(heartbeat);
-    const place = { host: '127.0.0.1', port: 1, others: [toHostPort('127.0.0.1:2')], isLeader };
-    let sent = 0;
-    const prober = createClientProber(
-      {
-        kind: 'client',
-        system: 'any',
-        ...place,
-        isTls: false,
-        access: OPEN_ACCESS,
-        write: WRITE,
-        fallback: null,
-      },
-      async () =>
-        async ({ keepOpen }) => {
-          keepOpen?.(() => ({}));
-          sent += 1;
-          return new Promise(() => undefined);
-        },
-      () => assert.fail(),
-      { clock: systemClock, connector, onReset: () => undefined },
-    );
-    for (let i = 0; i < 6; i += 1) {
-      const { promise, resolve } = Promise.withResolvers<ProbeAnswer>();
-      const flight = prober.probe(false, resolve);
-      await setImmediate();
-      flight.expire();
-      await promise;
-    }
-    return sent;
-  };
-  assert.deepEqual([await sentWith(true), await sentWith(false), await sentWith(true, true)], [4, 1, 1]);
 });

@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
-import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -24,8 +23,6 @@ const NEXT_AFTER_MS: Ms = 1000;
 const DENIED_MS = { read: 300_000, write: 30_000 } as const;
 /** How long a request may take to say how far it came before its timeout. */
 const WIND_UP_MS: Ms = 250;
-/** How often in one outage a write that hangs is replaced early. The member may go on with each. */
-const MAX_RENEWALS = 3;
 
 type Create = (target: ProbeTarget, options: ProberOptions) => Prober;
 
@@ -68,12 +65,6 @@ const tryOnce = (request: ClientRequest, attempt: Attempt): Promise<ClientResult
   return attemptInTurn(attempt, run, { outcome: 'failed', did, error });
 };
 
-/** Where a write goes after the first address. */
-const placeOf = ({ isTls }: ClientTarget, address: HostPort): Pick<ClientTarget, 'host' | 'port'> => ({
-  host: hostOf(address),
-  port: portOf(address, isTls ? 443 : 80),
-});
-
 const isFinal = (result: ClientResult | null): boolean =>
   result?.outcome === 'ok' || result?.isPartial === true;
 
@@ -88,7 +79,7 @@ const tryEach = async (request: ClientRequest, attempt: Attempt): Promise<Result
   if (next === undefined) return own;
   const early = await Promise.race([own, sleep(NEXT_AFTER_MS, null, { signal }).catch(() => null)]);
   if (signal.aborted || (early !== null && isFinal(early[0]))) return own;
-  const place = placeOf(target, next);
+  const place = { host: hostOf(next), port: portOf(next, target.isTls ? 443 : 80) };
   const later = tryEach(request, { ...attempt, target: { ...target, ...place, others, isLeader: false } });
   const quicker = await Promise.race([own, later]);
   if (isFinal(quicker[0])) return quicker;
@@ -150,20 +141,6 @@ export const createClientProber = (
   let denial: { readonly result: ClientResult; readonly until: Ms } | null = null;
   /** The last write, if it failed. That holds while the next one waits behind a slow read. */
   let failedWrite: ClientResult | null = null;
-  let renewals = 0;
-  /**
-   * A member may have passed a write on to one that is frozen, and never answer it, although it serves new ones after the
-   * failover. Where no leader is known, nothing else announces that failover.
-   */
-  const renewWrites = (): void => {
-    if (failedWrite === null) renewals = 0;
-    if (failedWrite === null || target.isLeader === true || renewals >= MAX_RENEWALS) return;
-    const places = [target, ...target.others.map((address) => placeOf(target, address))];
-    const queues = places.map(({ host, port }) => queueOf(connector, host, port));
-    if (!queues.some((queue) => queue.isSilent())) return;
-    renewals += 1;
-    for (const queue of queues) if (!queue.isSilent()) queue.giveUpClientCheck();
-  };
   /** Undefined: the system has no such request. */
   const ask = async (attempt: Attempt): Promise<ClientResult | null | undefined> => {
     if (denial !== null && clock.mono() < denial.until) return denial.result;
@@ -195,7 +172,6 @@ export const createClientProber = (
   return {
     probe: (fresh, done) => {
       if (fresh) queueOf(connector, target.host, target.port).giveUpClientCheck();
-      renewWrites();
       const stop = new AbortController();
       setMaxListeners(0, stop.signal);
       running = stop;

@@ -1,12 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { eventually } from '#bench/harness/wait.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+import type { Kept } from '#lib/probes/client-attempt.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
+import { createConnector } from '#lib/runtime/network/connector.ts';
 import { checkOnce, WRITE } from '#lib/systems/testdata/client-check.ts';
 
 import { serveAmqp } from '../testdata/server.ts';
 import type { AmqpBehavior } from '../testdata/server.ts';
+import { client } from './client.ts';
 
 const access = { ...OPEN_ACCESS, authorization: `Basic ${btoa('quorate:secret')}` };
 
@@ -76,4 +81,30 @@ void test('a blocked address gets no connection', async () => {
   const { outcome, error } = await checkOnce({ system: 'rabbitmq', host: '0.0.0.0', port: 1, access });
   assert.equal(outcome, 'unreachable');
   assert.match(error ?? '', /block/);
+});
+
+void test('a message without an answer is replaced soon, unless the node has an alarm', async () => {
+  for (const [hangs, keptMs] of [
+    ['silently', 1000],
+    ['blocked', undefined],
+  ] as const) {
+    const { port, steps } = await serveAmqp({ hangs });
+    const stop = new AbortController();
+    let keep: (() => Kept | null) | undefined;
+    const place = { host: '127.0.0.1', port, others: [], isTls: false, fallback: null };
+    const writing = client.write?.({
+      target: { kind: 'client', system: 'rabbitmq', ...place, access, write: WRITE },
+      clock: systemClock,
+      connector: createConnector(),
+      signal: stop.signal,
+      keepOpen: (given) => (keep = given),
+    });
+    await eventually(
+      `it is kept for ${keptMs} ms`,
+      () => steps.includes('publish') && keep?.()?.keptMs === keptMs,
+      10_000,
+    );
+    stop.abort();
+    await assert.rejects(async () => writing);
+  }
 });

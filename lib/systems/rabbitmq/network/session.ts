@@ -17,6 +17,8 @@ import { NotPermitted, TurnedAway } from '#lib/systems/service/client-errors.ts'
 
 const TLS_PORT = 5671;
 const KEEP_ALIVE_MS: Ms = 1000;
+/** A node never confirms a message that it has passed on to a leader that is gone, although it confirms new ones after the failover. */
+const UNCONFIRMED_MS: Ms = 1000;
 const TEXT_AT = 14;
 const NEW_SOCKETS = 'net.client.socket';
 
@@ -82,15 +84,20 @@ export const withChannel = async <T>(
   signal.throwIfAborted();
   const ended = Promise.withResolvers<never>();
   let last: Buffer = Buffer.alloc(0);
+  /** A node with an alarm doesn't read from a publisher, so it wouldn't notice that we have left. */
+  let mayLeaveEarly = false;
   const onSocket = (socket: Socket): void => {
     overhear(socket, (bytes) => (last = bytes));
     connector.watch(socket, hostname);
     socket.once('secureConnect', () => connector.certificates.note(host, port, access, socket));
-    // A node with an alarm doesn't read from a publisher, so it wouldn't notice that we have left.
     keepOpen?.(() =>
       socket.connecting || socket.destroyed
         ? null
-        : { isUnreached: socket.bytesRead === 0, progress: socket.bytesRead },
+        : {
+            isUnreached: socket.bytesRead === 0,
+            progress: socket.bytesRead,
+            ...(mayLeaveEarly && { keptMs: UNCONFIRMED_MS }),
+          },
     );
     signal.addEventListener('abort', () => {
       ended.reject(new ClientError('unreachable', 'no connection in time'));
@@ -113,7 +120,8 @@ export const withChannel = async <T>(
       onSocket,
     );
     const broken = Promise.withResolvers<never>();
-    client.on('error', broken.reject);
+    client.on('error', broken.reject).on('blocked', () => (mayLeaveEarly = false));
+    mayLeaveEarly = target.write !== null;
     try {
       return await Promise.race([
         broken.promise,

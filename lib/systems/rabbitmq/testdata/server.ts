@@ -23,16 +23,19 @@ export interface AmqpBehavior {
   /** Absent: it has. */
   readonly hasQueue?: boolean;
   readonly confirms?: boolean;
+  /** It never answers a message, except to say that it has an alarm. */
+  readonly hangs?: 'silently' | 'blocked';
 }
 
 /** A port for AMQP. @returns its port, the steps that clients have taken, and the bytes of each step */
-export const serveAmqp = async ({ refuses, hasQueue = true, confirms = true }: AmqpBehavior = {}) => {
+export const serveAmqp = async ({ refuses, hasQueue = true, confirms = true, hangs }: AmqpBehavior = {}) => {
   const steps: string[] = [];
   const bytesOf = new Map<string, string>();
   let isDeclared = hasQueue;
   const server = createServer((socket) => {
     let published = 0;
     const publish = (): Buffer[] => {
+      if (hangs !== undefined) return hangs === 'blocked' ? [method(0, '10.60', text('low on memory'))] : [];
       const returned = [
         method(1, '60.50', short(312), text('NO_ROUTE'), text(''), text('')),
         frame(2, 1, short(60), short(0), long(0), long(0), short(0)),

@@ -96,3 +96,22 @@ test('after any history, every request that the server accepts gets through', ()
     { numRuns: 50 },
   );
 });
+
+test('a handshake that succeeds again ends the pause of the other logins at that server, unless their password is refused', () => {
+  const logins = createLogins();
+  const refusedAt = (address: string, user: string, kind: 'handshake' | 'login') => {
+    const attempts = logins.at(address, { authorization: user, tls: null });
+    attempts.refused('it', { kind, error: kind }, 0);
+    return attempts;
+  };
+  const others = [
+    refusedAt('db:3306', 'writer', 'handshake'),
+    refusedAt('db:3306', 'stranger', 'login'),
+    refusedAt('db:33060', 'writer', 'handshake'),
+  ];
+  refusedAt('db:3306', 'reader', 'handshake').accepted('it');
+  assert.deepEqual(
+    others.map((attempts) => attempts.standing('it', 1)?.kind),
+    [undefined, 'login', 'handshake'],
+  );
+});

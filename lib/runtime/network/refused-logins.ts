@@ -44,6 +44,12 @@ export class LoginAttempts {
   /** By request, the one that has waited longest first. */
   readonly #refused = new Map<string, Refused>();
   #run: Run = { count: 0, lastAt: -Infinity };
+  readonly #onHandshake: () => void;
+
+  /** @param onHandshake is called when a handshake succeeds after one had failed */
+  constructor(onHandshake: () => void = () => undefined) {
+    this.#onHandshake = onHandshake;
+  }
 
   /** The refusal that stands in place of a request; null: send it now. @param request any text that identifies it */
   standing(request: string, at: Ms): Refusal | null {
@@ -70,6 +76,7 @@ export class LoginAttempts {
     this.#refused.delete(request);
     // The others may work again, too.
     if (before.run === this.#run) this.retry();
+    if (before.refusal.kind === 'handshake') this.#onHandshake();
   }
 
   refused(request: string, refusal: Refusal, at: Ms): void {
@@ -85,6 +92,11 @@ export class LoginAttempts {
     run.lastAt = at;
     this.#refused.delete(request);
     this.#refused.set(request, { refusal, run });
+  }
+
+  /** Ends the pauses if handshakes have failed. Those depend on the server, such as on its certificate. */
+  retryHandshakes(): void {
+    if (this.#refused.values().some(({ refusal }) => refusal.kind === 'handshake')) this.retry();
   }
 
   /** Ends the pauses, because something has changed. */
@@ -104,10 +116,12 @@ export interface Logins {
 
 export const createLogins = (): Logins => {
   const byLogin = new LRUCache<string, LoginAttempts>({ max: 50_000 });
+  const retryHandshakesAt = (address: string): void =>
+    byLogin.forEach((attempts, key) => key.startsWith(`${address} `) && attempts.retryHandshakes());
   return {
     at: (address, { authorization, http, saslMechanism }) => {
-      const key = JSON.stringify([address, authorization, http?.headers, http?.oauth2, saslMechanism]);
-      const attempts = byLogin.get(key) ?? new LoginAttempts();
+      const key = `${address} ${JSON.stringify([authorization, http?.headers, http?.oauth2, saslMechanism])}`;
+      const attempts = byLogin.get(key) ?? new LoginAttempts(() => retryHandshakesAt(address));
       byLogin.set(key, attempts);
       return attempts;
     },

@@ -411,6 +411,7 @@ export const createGroup = (
       const unclean = elections.events();
       const dataError = blindSpots.error(cluster, mono);
       const judged = judge({
+        // Each replication group needs its own majority.
         cluster:
           dataError !== null && adapter.groupMajorities !== undefined ? withUnprovenMargin(cluster) : cluster,
         nodes: plainMembers(plan, liveness),

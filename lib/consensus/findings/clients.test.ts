@@ -103,6 +103,15 @@ test('a failing write is an outage although nothing explains it, until one succe
   );
 });
 
+test('while only the write check shows an outage, no spare member is promised', () => {
+  const moments = play({ write: from0(FAILED, 15_000) });
+  const marginAt = (tMs: number) => between(moments, 0, tMs).at(-1)?.cluster.status.quorum?.margin;
+  assert.deepEqual([12_000, 25_000].map(marginAt), [
+    { optimistic: 1, pessimistic: 0 },
+    { optimistic: 1, pessimistic: 1 },
+  ]);
+});
+
 test('the write check leaves out a learner until it is promoted', () => {
   const tried = new Set<string>();
   simulate(etcd, {

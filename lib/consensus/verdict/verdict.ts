@@ -7,6 +7,7 @@ import { withDependencies } from '../findings/dependencies.ts';
 import type { Facts } from '../findings/facts.ts';
 import { findAll } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
+import { withUnprovenMargin } from '../view/blind-spots.ts';
 import { withLasting } from './lasting.ts';
 import { failedShareOf, withoutRefuted } from './measured.ts';
 import { isOutage } from './outage.ts';
@@ -40,9 +41,12 @@ const isSameState = (before: ClusterStatus, effect: Effect): boolean =>
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
 export const judge = (own: Facts): ClusterStatus => {
   const findings = withMaintenance(withoutRefuted(withLasting(findAll(own), own), own), own);
-  const facts = { ...own, cluster: withDependencies(own, findings) };
-  const { cluster, before, now } = facts;
   const ranking = rank(findings);
+  const whole = withDependencies(own, findings);
+  // If only the write check shows an outage, its unknown cause may have taken a member that still counts.
+  const isUnexplained = ranking.impacts[0]?.kind === 'write-fails';
+  const facts = { ...own, cluster: isUnexplained ? withUnprovenMargin(whole) : whole };
+  const { cluster, before, now } = facts;
   const level = LEVEL_OF_EFFECT[ranking.effect];
   const failedShare = failedShareOf(ranking.impacts, facts);
   // In the order of the stored fields, since statuses are compared as text.

@@ -82,7 +82,7 @@ export const createBlindSpots = (
   };
 };
 
-/** Where each replication group needs its own majority, nothing shows a spare member while those groups can't be read. */
+/** A cluster of which nothing shows that it has a spare member, although it may have. */
 export const withUnprovenMargin = (cluster: ClusterState): ClusterState => {
   const { quorum } = cluster;
   if (quorum === null || quorum.margin.pessimistic <= 0) return cluster;

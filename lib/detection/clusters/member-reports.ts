@@ -69,6 +69,14 @@ export const createMemberReports = (
       output.request(probeKey(group.plan.id, node, CLIENT_ENDPOINT), 1, true);
   };
 
+  /** One member was asked for all. Only the others can show whether it alone hangs. */
+  const askOthers = ({ job, node: asked, endpoint }: ProbeSpec): void => {
+    for (const { node } of groups.get(job)?.plan.members ?? []) {
+      const key = probeKey(job, node, endpoint);
+      if (node !== asked && lastRead.get(key)?.outcome === 'ok') output.request(key);
+    }
+  };
+
   /** @returns whether it changes what is to be probed */
   const read = (group: Group, entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): boolean => {
     const departed = group.memory.departures.departed();
@@ -143,7 +151,10 @@ export const createMemberReports = (
         if (answer.outcome !== 'ok') held.failed(entry, answer);
         return;
       }
-      if (hasTurned(lastRead.get(spec.key), answer)) hurry(spec, answer.monoAt);
+      if (hasTurned(lastRead.get(spec.key), answer)) {
+        hurry(spec, answer.monoAt);
+        if (spec.isShared === true && answer.outcome === 'timeout') askOthers(spec);
+      }
       // An endpoint that stays closed isn't news: not every member offers all of them.
       const isClosed =
         CLOSED.includes(answer.outcome) && !CLOSED.includes(lastRead.get(spec.key)?.outcome ?? 'ok');

@@ -128,3 +128,14 @@ test('what all members share is read from one in turn, but from each while the c
   assert.ok(healthy.configAgeMs > 0 && healthy.configAgeMs <= 5000, 'each member gets every response');
   assert.deepEqual(counts(watch(patroni, undefined, { n3: 0 })), [6, 6]);
 });
+
+test('a shared request that hangs at one member is sent to the others at once', () => {
+  let hungAt = Infinity;
+  const { count } = watch(patroni, (_member, path, tMs) => {
+    if (path !== '/config') return undefined;
+    hungAt = Math.min(hungAt, tMs);
+    return { afterMs: Infinity };
+  });
+  const asked = ['n1', 'n2', 'n3'].map((member) => count(member, hungAt, hungAt + 2500, '/config'));
+  assert.deepEqual(asked, [1, 1, 1]);
+});

@@ -19,10 +19,10 @@ const API = {
   portBy: { [TLS_METRICS_PORT]: TLS_API_PORT },
   needsLogin: true,
   expects: ['password', 'token'],
+  // All requests hang while a node is cut off. One with a longer timeout would hold up the list of queues, and hide that.
+  timeoutMs: 5000,
 } as const;
 const CONNECTED = 3;
-/** Nodes notice a silent one after `net_ticktime`, 60 s by default, and a quarter more. Until then, the API hangs. */
-const HANGS_MS = 75_000;
 
 /** Command-line tools connect like nodes, and are none. */
 const NODES_ONLY = { '~rabbitmqcli.*': null };
@@ -146,7 +146,6 @@ export const rabbitmq: System = {
       ...API,
       parse: 'json',
       intervalMs: 10_000,
-      timeoutMs: HANGS_MS,
       okStatus: [200],
     },
     // From the metadata, so it also has the queues that are down.
@@ -155,7 +154,6 @@ export const rabbitmq: System = {
       ...API,
       parse: 'json',
       intervalMs: 10_000,
-      timeoutMs: 5000,
       okStatus: [200],
       isShared: true,
     },
@@ -165,7 +163,6 @@ export const rabbitmq: System = {
       ...API,
       parse: 'json',
       intervalMs: 10_000,
-      timeoutMs: 5000,
       okStatus: [200],
       // A node asks every queue of the cluster, wherever that is.
       isShared: true,
@@ -175,7 +172,6 @@ export const rabbitmq: System = {
       ...API,
       parse: 'json',
       intervalMs: 10_000,
-      timeoutMs: HANGS_MS,
       okStatus: [200],
       optional: true,
     },
@@ -199,5 +195,6 @@ export const rabbitmq: System = {
   // Without a majority, a node stops serving, but its Erlang VM connects to the others again.
   joinsClosed: true,
   electionTimeoutMs: 5000,
-  peerSilenceMs: HANGS_MS,
+  // Nodes notice a silent one after `net_ticktime`, 60 s by default, and a quarter more.
+  peerSilenceMs: 75_000,
 };

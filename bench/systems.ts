@@ -137,4 +137,4 @@ for (const { secured, fault } of reported) {
   console.log(row(result.cells));
   areRight &&= result.isRight;
 }
-process.exitCode = areRight ? 0 : 1;
+process.exit(areRight ? 0 : 1); // some clients keep trying to connect

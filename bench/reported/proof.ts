@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { systemOf } from '#lib/systems/registry.ts';
 
 import { mountDisk } from '../conformance/injections.ts';
 import { noticesOf, notifyAtOnce } from '../conformance/notices.ts';
@@ -46,6 +47,8 @@ const isLeaderWrong = async (
   { product }: Monitor,
   { all, operator: { system } }: Scene,
 ): Promise<boolean> => {
+  // There, a member is asked whether it leads the client's stream or queue.
+  if (systemOf(system.id)?.groupMajorities !== undefined) return false;
   const shown = (await product?.get<ClusterRowDto>(`/api/clusters/${system.id}`))?.leader?.node ?? '';
   const leader = all.find((member) => names(shown, member));
   return leader !== undefined && (await system.leads?.(leader).catch(() => null)) === false;

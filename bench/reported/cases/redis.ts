@@ -66,6 +66,8 @@ export const cases: readonly Case[] = [
     inject: async ({ leader, follower, secrets }) => {
       const limits = 'repl-backlog-size 16384 rdb-key-save-delay 9000000 repl-diskless-sync-delay 0';
       await command(secrets, leader.address, 6379, `CONFIG SET ${limits}`);
+      // Since Redis 8, the replica buffers the writes. Older versions lack the setting.
+      await command(secrets, leader.address, 6379, 'CONFIG SET repl-rdb-channel no').catch(() => undefined);
       await cli(secrets, [
         '-h',
         leader.address,

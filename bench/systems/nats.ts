@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 
 import type { RealSystem } from '../real/system.ts';
 
-const NATS = '/usr/sbin/nats-server';
+const NATS = process.env.NATS ?? '/usr/sbin/nats-server';
 
 export const system: RealSystem = {
   id: 'nats',

@@ -77,7 +77,7 @@ export const conformancePage = (): string =>
       ['Fault', 'What happens'],
       FAULTS.map(({ name, meaning }) => [code(name), meaning]),
     ),
-    'Each result is from one run, with all programs on one machine with two cores. Except for etcd, the runs of one or two other systems shared that machine, which makes alerts somewhat later. To repeat one, see [Contributing](../../CONTRIBUTING.md#the-conformance-suite).',
+    'Each result is from one run, with all programs on one machine with two cores. Most runs shared that machine with those of one or two other systems, which makes alerts somewhat later. To repeat one, see [Contributing](../../CONTRIBUTING.md#the-conformance-suite).',
     ...BY_NAME.flatMap(({ id }) => resultsOf(id)).flatMap((results) => [
       `## ${results.tried}`,
       table(['Fault', 'Writes', 'With the write check', 'Without'], rowsOf(results)),

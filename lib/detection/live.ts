@@ -46,6 +46,8 @@ export interface LiveCluster extends GroupNumbers {
 export interface LiveChanges {
   readonly at: Ms;
   readonly version: number;
+  /** Changes after `version` were left out, so the state is only consistent together with them. */
+  readonly hasMore?: true;
   /** Differs after each start of the monitor, or if a client must request everything again for another reason. */
   readonly boot: string;
   readonly nodes: readonly LiveNode[];

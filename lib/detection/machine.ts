@@ -37,7 +37,11 @@ export type Input =
       readonly wasIdle?: boolean;
       /** Whether the first probes of some endpoints are postponed, so that their nodes can't be heard yet. */
       readonly isBehind?: boolean;
+      /** Whether it evaluates only the first of the clusters that are due, and leaves the others to `spare-time`. */
+      readonly isSliced?: boolean;
     }
+  /** There is time before the next tick to evaluate another cluster. */
+  | { readonly kind: 'spare-time' }
   /** A probe ended. `index` is its position in the latest `Effects.probes`, where it is found faster than by its key. */
   | { readonly kind: 'answer'; readonly key: string; readonly index?: number; readonly answer: ProbeAnswer }
   /** The held connection of an endpoint closed between two probes. */
@@ -150,6 +154,8 @@ export interface MonitorOptions {
 export interface Monitor {
   /** The caller may keep the result; most steps return the same empty object. */
   step(input: Input, at: Instant): Effects;
+  /** Whether `spare-time` may still have something to do before the next tick. */
+  isBusy(): boolean;
   /** For reads: see `snapshots`. Only `step` changes it, but a node that is read processes its deferred heartbeats. */
   readonly state: MonitorState;
 }

@@ -126,8 +126,16 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
 
   let evaluatedAt = 0;
   let fullyEvaluatedAt = 0;
+  let tickedAt = 0;
 
-  const tick = ({ loopCounters, wasIdle, isBehind }: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
+  const evaluateCluster = (at: Instant): void => {
+    if (clusterEvaluator.next(at)) planning.outdateAfter(probes.size * REPLAN_MS_PER_PROBE, at.mono);
+  };
+
+  const tick = (input: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
+    const { loopCounters, wasIdle, isBehind, isSliced = false } = input;
+    tickedAt = at.mono;
+    clusterEvaluator.interrupt();
     const slept = health.tick(loopCounters, at, wasIdle, isBehind);
     if (slept) witnesses.stalled(at.mono);
     if (planning.config() === null || slept) return; // read pending responses from the sockets first
@@ -147,7 +155,9 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       isolation.evaluate(at);
       nodeEvaluator.round(at, isFull, isBehind);
     }
-    if (clusterEvaluator.round(at, isFull)) planning.outdateAfter(probes.size * REPLAN_MS_PER_PROBE, at.mono);
+    clusterEvaluator.begin(at, isFull, isBehind);
+    do evaluateCluster(at);
+    while (!isSliced && clusterEvaluator.hasNext());
     periodicSeries.writeDue(at);
     pools.advance(at, groups);
   };
@@ -206,6 +216,9 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
     switch (input.kind) {
       case 'tick':
         return tick(input, at);
+      case 'spare-time':
+        // After a stall, only a tick finds out that the members' statements are stale.
+        return at.mono - tickedAt > EVALUATION_MS ? clusterEvaluator.interrupt() : evaluateCluster(at);
       case 'answer':
         return nodeEvaluator.defer(input) ? undefined : read(input, at);
       case 'reread':
@@ -217,6 +230,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
         return hear(input, at);
       case 'witnessed':
         witnesses.take(input.testimony, at.mono);
+        clusterEvaluator.interrupt(); // nodes come first, as in a tick
         return follow(at);
       case 'listening':
         return witnesses.excuse(at.mono);
@@ -271,6 +285,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       }
       return output.end();
     },
+    isBusy: clusterEvaluator.hasNext,
     state: {
       name,
       boot,

@@ -37,17 +37,37 @@ const liveCluster = (state: MonitorState, group: Group, at: Ms): LiveCluster | n
     : { status, ...group.numbers(), mostSuspect: mostSuspectOf(state, group, at) };
 };
 
-/** Changes since a version of the live state; version 0 returns everything. */
-export const changesSince = (state: MonitorState, version: number, now: Instant): LiveChanges => {
+/** A cluster takes about as long to send as so many nodes. */
+const NODES_PER_CLUSTER = 10;
+
+const firstOf = (ids: readonly string[], limit: number): readonly string[] => {
+  let size = 0;
+  const last = ids.findIndex((id) => (size += id.startsWith('c:') ? NODES_PER_CLUSTER : 1) >= limit);
+  return last === -1 ? ids : ids.slice(0, last + 1);
+};
+
+/**
+ * Changes since a version of the live state; version 0 returns everything.
+ * @param limit how many nodes it returns at most, or fewer clusters
+ */
+export const changesSince = (
+  state: MonitorState,
+  version: number,
+  now: Instant,
+  limit = Infinity,
+): LiveChanges => {
   const { versions, nodes, groups } = state;
-  const { changed, removed } = versions.since(version);
+  const { changed: all, removed } = versions.since(version);
+  const changed = firstOf(all, limit);
+  const hasMore = changed.length < all.length;
   const at = now.mono;
   const idsOf = (ids: readonly string[], kind: string): string[] =>
     ids.filter((id) => id.startsWith(kind)).map((id) => id.slice(2));
   const projection = state.projection();
   return {
     at: state.snapshotInstant(now.wall),
-    version: versions.current(),
+    version: hasMore ? versions.of(changed.at(-1) ?? '') : versions.current(),
+    ...(hasMore && { hasMore }),
     boot: `${state.boot}-${versions.generation()}`,
     nodes: idsOf(changed, 'n:').flatMap((id) => {
       const entry = nodes.get(id);

@@ -34,7 +34,9 @@ export const createVersions = () => {
     },
     /** Changes when removals were forgotten. Clients must then request everything again, or they would keep those ids. */
     generation: (): number => generation,
-    /** Ids changed after a version (0: all), and ids removed after it. */
+    /** The version in which an id last changed. */
+    of: (id: string): number => changedIn.get(id) ?? version,
+    /** Ids changed after a version (0: all), oldest change first, and ids removed after it. */
     since: (
       version: number,
     ): { readonly changed: readonly string[]; readonly removed: readonly string[] } => ({

@@ -38,9 +38,6 @@ const EVERY_MS = 2000;
  */
 export const MAX_MEMBERS = 60;
 
-/** Observing a thousand clusters at once would delay heartbeats. */
-const CLUSTERS_PER_CALL = 40;
-
 /** State kept between evaluations of a cluster. */
 interface Patient {
   memory: Memory;
@@ -242,11 +239,14 @@ export const createDiagnoser = (state: MonitorState) => {
   };
 
   return {
+    /** Whether clusters are left in this round. */
+    isBusy: (): boolean => waiting.length > 0,
     /**
      * Call this often: it evaluates every two seconds and otherwise does nothing.
+     * @param most how many clusters it may observe in this call
      * @returns the events to emit
      */
-    evaluate: (at: Instant): readonly EventDraft[] => {
+    evaluate: (at: Instant, most = Infinity): readonly EventDraft[] => {
       evaluatedAt ??= at.mono;
       if (waiting.length === 0) {
         if (at.mono - evaluatedAt < EVERY_MS) return [];
@@ -254,7 +254,7 @@ export const createDiagnoser = (state: MonitorState) => {
         beginRound();
       }
       const groups = waiting
-        .splice(0, CLUSTERS_PER_CALL)
+        .splice(0, most)
         .flatMap((id) => state.groups.get(id) ?? [])
         .filter((group) => !wellAsOf.has(group.outlook() ?? group));
       if (groups.length === 0) return [];

@@ -20,6 +20,7 @@ import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
 import { createStartup } from '#lib/detection/service/startup.ts';
 import { createTicks } from '#lib/detection/service/ticks.ts';
+import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import { sensitivityOf } from '#lib/detection/sensitivity.ts';
 import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/detection/snapshots.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
@@ -36,6 +37,7 @@ import { BACKGROUND, loopCountOf, THREADS } from '#lib/runtime/loop-heartbeat.ts
 import type { ThreadName } from '#lib/runtime/loop-heartbeat.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { resolvedNames } from '#lib/runtime/network/names/resolved-names.ts';
+import { createSlices } from '#lib/runtime/slices.ts';
 import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 
@@ -67,6 +69,7 @@ export interface MainForWatch {
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const STOP_MS = 1000;
+const DIAGNOSED_PER_STEP = 5;
 
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
   Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));
@@ -95,9 +98,9 @@ const readsOf = (
   monitor: Monitor,
   now: () => Instant,
 ): Omit<DetectionService, 'push' | 'acceptSize' | 'forget'> => ({
-  changesSince: (version) => {
+  changesSince: (version, limit) => {
     const at = now();
-    const changes = changesSince(monitor.state, version, at);
+    const changes = changesSince(monitor.state, version, at, limit);
     monitor.step({ kind: 'snapshot-taken', nodes: changes.nodes }, at);
     return changes;
   },
@@ -179,12 +182,13 @@ export const createWatch = (
       });
     return effects;
   };
+  const afterReads = (work: () => void): void => void setImmediate(contain, null, work);
   const probes = createProbes({
     clock,
     connector,
     random,
     proberOf,
-    afterReads: (work) => void setImmediate(contain, null, work),
+    afterReads,
     sleep: sleepSync,
     paceOf: monitor.state.paceOf,
     onAnswer: (key, answer, index) => {
@@ -232,15 +236,26 @@ export const createWatch = (
     },
   });
 
+  const inSlices = createSlices(clock.mono, afterReads);
+  const evaluateCluster = (): boolean => {
+    step({ kind: 'spare-time' });
+    return monitor.isBusy();
+  };
+  const diagnose = (): boolean => {
+    if (isObserver) return false;
+    for (const event of diagnoser.evaluate(now(), DIAGNOSED_PER_STEP))
+      step({ kind: 'event', event, actor: null });
+    return diagnoser.isBusy();
+  };
   const turn = (wasIdle: boolean): void => {
     // No response is read while probes are sent. Judged afterwards, the nodes just probed would look late.
     const [began, loopCounters] = [now(), isObserver ? {} : countsOf(options.loopCounters)];
     if (!wasIdle) probes.turn();
-    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), loopCounters }, began);
+    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), isSliced: true, loopCounters }, began);
     startup.planWhenReady();
     observers.review(began.mono);
-    if (!isObserver)
-      for (const event of diagnoser.evaluate(now())) step({ kind: 'event', event, actor: null });
+    inSlices([evaluateCluster, diagnose], began.mono + TICK_MS);
+    diagnose(); // even without spare time
     saving.ifDue();
     if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));

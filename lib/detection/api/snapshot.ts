@@ -47,18 +47,29 @@ const stateAfter = (before: State | null, changes: LiveChanges): State => ({
   monitor: changes.monitor,
 });
 
+/** Sending a large fleet at once would keep `watch` from reading heartbeats. */
+const NODES_PER_CALL = 1000;
+/** If the state changes faster than it is read, the rest comes at once. */
+const MAX_CALLS = 100;
+
 /** Updates the live cache with the changes since the last call. Concurrent callers share one request. */
 const liveState = (engine: DetectionServices): Promise<State> => {
   cache.pending ??= (async () => {
     try {
-      const { version, boot, state } = cache;
-      let changes = await engine.detection.changesSince(version);
-      const isRestarted = changes.boot !== boot;
-      if (isRestarted && version > 0) changes = await engine.detection.changesSince(0);
-      cache.state = stateAfter(isRestarted ? null : state, changes);
-      cache.version = changes.version;
-      cache.boot = changes.boot;
-      return cache.state;
+      let { version, boot, state } = cache;
+      for (let calls = 1; ; calls += 1) {
+        const changes = await engine.detection.changesSince(
+          version,
+          calls < MAX_CALLS ? NODES_PER_CALL : undefined,
+        );
+        const isRestarted = changes.boot !== boot && version > 0;
+        ({ boot } = changes);
+        version = isRestarted ? 0 : changes.version;
+        state = isRestarted ? null : stateAfter(state, changes);
+        if (state === null || changes.hasMore === true) continue;
+        Object.assign(cache, { state, version, boot });
+        return state;
+      }
     } finally {
       cache.pending = null;
     }

@@ -62,6 +62,10 @@ const setUp = () => {
     createSchedule(registry.changed),
     { catchUp: () => undefined },
   );
+  const round = (mono: number, isFull: boolean): void => {
+    clusterEvaluator.begin({ wall: 1000, mono }, isFull);
+    while (clusterEvaluator.hasNext()) clusterEvaluator.next({ wall: 1000, mono });
+  };
   const listings = (): (readonly MemberSeen[])[] => output.effects().listed.map(({ members: all }) => all);
   const respond = (endpoint: string, bodyOf: (i: number) => object): void => {
     for (const probe of plan.probes)
@@ -76,12 +80,12 @@ const setUp = () => {
           body: Buffer.from(JSON.stringify(bodyOf(Number(probe.node.slice(1))))),
           status: 200,
         });
-    clusterEvaluator.round({ wall: 1000, mono: 5000 }, true);
+    round(5000, true);
   };
   return {
     respond,
     listings,
-    clusterEvaluator,
+    round,
     registry,
     plan,
     detection: loaded.config.detection,
@@ -124,7 +128,7 @@ test('ends the series of removed nodes and clusters, so that rules do not see th
 });
 
 test('evaluates a cluster with a new member list by its new members only', () => {
-  const { respond, clusterEvaluator, registry, plan, detection, pending, at } = setUp();
+  const { respond, round, registry, plan, detection, pending, at } = setUp();
   const before = registry.groups.get('kv') ?? assert.fail();
   const kv = plan.clusters.get('kv') ?? assert.fail();
   registry.changed.add(before);
@@ -136,13 +140,13 @@ test('evaluates a cluster with a new member list by its new members only', () =>
   assert.notEqual(registry.groups.get('kv'), before);
   respond('status', (i) => ({ header: { member_id: `${i}` }, leader: '1', raftTerm: '2', raftIndex: '9' }));
   const events = pending();
-  clusterEvaluator.round({ wall: 1000, mono: 6000 }, false); // long after the first snapshot was due
+  round(6000, false); // long after the first snapshot was due
   assert.equal(pending(), events);
 });
 
 test('does not report a missing leader while no member can be read', () => {
-  const { respond, clusterEvaluator, ended } = setUp();
+  const { respond, round, ended } = setUp();
   respond('status', (i) => ({ header: { member_id: `${i}` }, leader: '1', raftTerm: '2', raftIndex: '9' }));
-  clusterEvaluator.round({ wall: 1000, mono: 60_000 }, true);
+  round(60_000, true);
   assert.ok(ended().some(({ __name__ }) => __name__ === 'quorate_cluster_has_leader'));
 });

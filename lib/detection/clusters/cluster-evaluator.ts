@@ -4,7 +4,7 @@ import { message } from '#lib/messages/message.ts';
 import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
-import type { Instant } from '#lib/model/time.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { seriesLiveness } from '../from-series/liveness.ts';
 import { isHostDown } from './host-down.ts';
@@ -14,6 +14,9 @@ import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
 import type { MemberReports } from './member-reports.ts';
 import type { Schedule } from './schedule.ts';
 import { isReportDelayed, isSettling } from './settling.ts';
+
+/** After this time, a new cluster is unknown for whatever reason. */
+const MAX_POSTPONED_MS: Ms = 60_000;
 
 /** Whether some requests go to the leader only, or to the addresses that it lists. */
 const followsLeader = ({ adapter, writeCheck }: Group['plan']): boolean =>
@@ -41,6 +44,10 @@ export const createClusterEvaluator = (
 
   /** Whether every group could be evaluated once. Before, those that are known first would look like all. */
   let hasBegun = false;
+
+  /** The rest of the current round; null: it has ended. */
+  let due: Generator<Group, void> | null = null;
+  let areProbesPostponed = false;
 
   /** Which peers hear a member, and whether a write succeeds, may change without a status event. @returns whether they did */
   const noteMeasures = (group: Group): boolean => {
@@ -146,6 +153,40 @@ export const createClusterEvaluator = (
     );
   };
 
+  /** A new group would be unknown only because we haven't asked its members yet. */
+  const isReady = (group: Group, at: Instant): boolean =>
+    group.isReady(at.mono - (areProbesPostponed && group.outlook() === null ? MAX_POSTPONED_MS : 0));
+
+  const visit = (group: Group, at: Instant): boolean => {
+    if (registry.groups.get(group.plan.id) !== group) {
+      schedule.remove(group); // replaced by a group with other members
+      return false;
+    }
+    reports.catchUp(group);
+    if (isPaused(group, at)) {
+      versions.touch(`c:${group.plan.id}`); // after our restart, pages don't have its last status yet
+      return false;
+    }
+    if (isSettling(health, group, output.projection().nodes, at) || !isReady(group, at)) return false;
+    // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.
+    if (
+      !registry.changed.delete(group) &&
+      !failed.delete(group) &&
+      group.plan.adapter === null &&
+      group.status()?.level === 'healthy'
+    ) {
+      versions.touch(`c:${group.plan.id}`); // its most suspect member may be another one
+      return false;
+    }
+    try {
+      return evaluate(group, at);
+    } catch (cause) {
+      failed.add(group);
+      failures.note({ cluster: group.plan.id, node: null, cause }, at);
+      return false;
+    }
+  };
+
   return {
     /** Stops expecting the missing or dropped members of a cluster, if it has any. */
     acceptSize: (cluster: string, actor: string | null): void => {
@@ -166,42 +207,30 @@ export const createClusterEvaluator = (
       registry.changed.add(group);
     },
     /**
-     * Evaluates the groups that are due.
-     * @returns whether any has a new leader that its probes follow
+     * Begins a round. The groups that the last one didn't get to remain due.
+     * @param isBehind whether first probes are postponed
      */
-    round: (at: Instant, isFull: boolean): boolean => {
-      if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return false;
+    begin: (at: Instant, isFull: boolean, isBehind = false): void => {
+      areProbesPostponed = isBehind;
+      due = null;
+      if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return;
       hasBegun = registry.groups.size > 0;
-      let isElected = false;
-      for (const group of schedule.due(at.mono, isFull)) {
-        if (registry.groups.get(group.plan.id) !== group) {
-          schedule.remove(group); // replaced by a group with other members
-          continue;
-        }
-        reports.catchUp(group);
-        if (isPaused(group, at)) {
-          versions.touch(`c:${group.plan.id}`); // after our restart, pages don't have its last status yet
-          continue;
-        }
-        if (isSettling(health, group, output.projection().nodes, at) || !group.isReady(at.mono)) continue;
-        // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.
-        if (
-          !registry.changed.delete(group) &&
-          !failed.delete(group) &&
-          group.plan.adapter === null &&
-          group.status()?.level === 'healthy'
-        ) {
-          versions.touch(`c:${group.plan.id}`); // its most suspect member may be another one
-          continue;
-        }
-        try {
-          isElected = evaluate(group, at) || isElected;
-        } catch (cause) {
-          failed.add(group);
-          failures.note({ cluster: group.plan.id, node: null, cause }, at);
-        }
-      }
-      return isElected;
+      due = schedule.due(at.mono, isFull);
+    },
+    /**
+     * Evaluates the next group of the round.
+     * @returns whether it has a new leader that its probes follow
+     */
+    next: (at: Instant): boolean => {
+      const group = due?.next().value;
+      if (group !== undefined) return visit(group, at);
+      due = null;
+      return false;
+    },
+    hasNext: (): boolean => due !== null,
+    /** Ends the round early. */
+    interrupt: (): void => {
+      due = null;
     },
   };
 };

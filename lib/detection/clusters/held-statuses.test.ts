@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import type { Group } from '#lib/consensus/group.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { loadConfig } from '#lib/settings/load.ts';
@@ -25,7 +26,7 @@ const start = () => {
   );
   assert.ok(loaded.ok);
   const monitor = createMonitor({ name: 'm', boot: 'b' });
-  const world = { term: 2, silent: '' };
+  const world = { term: 2, othersTerm: 1, silent: '' };
   let now = 0;
   const step = (input: Input): void =>
     assert.deepEqual(monitor.step(input, { wall: now, mono: now }).failures, []);
@@ -35,7 +36,7 @@ const start = () => {
       return { ...times, outcome: 'timeout', rttMs: null, error: 'none', body: null, status: null };
     const [leader, ...rest] = job === 'kv' ? MEMBERS : [node];
     const peers = [leader, ...rest].flatMap((id) => (id === node ? [] : { id, up: true, lastHeardMs: 5 }));
-    const term = job === 'kv' ? world.term : 1;
+    const term = job === 'kv' ? world.term : world.othersTerm;
     const status = { state: node === leader ? 'leader' : 'follower', leader, term, commitIndex: now, peers };
     return {
       ...times,
@@ -85,4 +86,16 @@ test('there too, a member that only we can’t reach stays suspect while its pee
     const { decision } = state.nodes.get('n3') ?? assert.fail();
     assert.deepEqual([decision.state, decision.flags], ['suspect', ['withheld']]);
   });
+});
+
+test('when all clusters have news at once, each is evaluated with its latest status', () => {
+  const { world, run, state } = start();
+  world.othersTerm = 7;
+  run(1000);
+  const termOf = (group: Group) => group.status()?.leader?.term?.text;
+  const waiting = [...state.groups.values()].filter((group) => termOf(group) === '1');
+  assert.ok(waiting.length > 100);
+  world.othersTerm = 8;
+  run(3000, () => assert.ok(waiting.every((group) => termOf(group) !== '7')));
+  assert.ok(waiting.every((group) => termOf(group) === '8'));
 });

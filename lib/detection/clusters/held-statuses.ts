@@ -32,7 +32,7 @@ export const createHeldStatuses = (schedule: Schedule<Group>) => {
       source.spec = spec;
       const at = answer.monoAt;
       if (at - (doubtedAt.get(group) ?? -Infinity) < DOUBT_MS || !schedule.canWait(group, at)) return false;
-      if (!source.backlog.hold(answer)) return false;
+      if (!source.backlog.hold(answer, () => schedule.enqueue(group, at))) return false;
       schedule.read(group, at);
       return true;
     },

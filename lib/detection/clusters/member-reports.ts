@@ -158,7 +158,10 @@ export const createMemberReports = (
       // An endpoint that stays closed isn't news: not every member offers all of them.
       const isClosed =
         CLOSED.includes(answer.outcome) && !CLOSED.includes(lastRead.get(spec.key)?.outcome ?? 'ok');
-      lastRead.set(spec.key, recordOf(answer));
+      // In place, or thousands of records a second would outlive a garbage collection.
+      const record = lastRead.get(spec.key);
+      if (record === undefined) lastRead.set(spec.key, recordOf(answer));
+      else Object.assign(record, recordOf(answer));
       const { liveness } = entry.runtime.plan;
       if (isClosed && liveness !== null && entry.decision.state !== 'down') output.request(liveness, 1, true);
       // The last response may have arrived after the heartbeat's own connection was closed.
@@ -170,7 +173,10 @@ export const createMemberReports = (
       if (group === undefined || !schedule.isCalm(group, at)) return 'fast';
       return group.status()?.level === 'healthy' ? 'healthy' : 'calm';
     },
-    last: (key) => lastRead.get(key),
+    last: (key) => {
+      const record = lastRead.get(key);
+      return record && { ...record };
+    },
     keep: (keys) => lastRead.forEach((_record, key) => keys.has(key) || lastRead.delete(key)),
   };
 };

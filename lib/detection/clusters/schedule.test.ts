@@ -70,5 +70,23 @@ test('news is evaluated in the next tick, and so are the readings that follow it
 
 test('clusters that can’t be evaluated yet don’t keep the others waiting', () => {
   const { schedule } = start(30);
-  assert.equal(schedule.due(0).union(schedule.due(50)).size, 30);
+  assert.equal(new Set([...schedule.due(0), ...schedule.due(50)]).size, 30);
+});
+
+test('those that a round doesn’t get to come first in the next one', () => {
+  const { clusters, schedule } = start(30);
+  assert.equal(schedule.due(0).next().value, clusters[0]);
+  assert.equal(schedule.due(50).next().value, clusters[1]);
+});
+
+test('news waits unread only in a long queue, and not right after other news', () => {
+  const { clusters, changed, schedule } = start(200);
+  const [quiet = assert.fail(), unsettled = assert.fail()] = clusters;
+  changed.delete(quiet);
+  changed.delete(unsettled);
+  schedule.unsettle(unsettled, 0);
+  assert.deepEqual([schedule.enqueue(quiet, 0), schedule.enqueue(unsettled, 0)], [true, false]);
+  assert.ok(changed.has(quiet));
+  changed.clear();
+  assert.equal(schedule.enqueue(quiet, 0), false);
 });

@@ -15,7 +15,7 @@ const LATE_MS: Ms = 500;
 const MAX_FAST = 100;
 /** So few are all evaluated in each full round. */
 const FEW = 10;
-/** Limits for one tick, so that heartbeats are read in time while a thousand clusters change at once. */
+/** Limits for one tick, so that a thousand clusters that change at once leave time for those that don't. */
 const MAX_CHANGED = 15;
 const MAX_UNSETTLED = 10;
 /** Clusters that become due together are spread over this share of the time until their next turn. */
@@ -39,9 +39,11 @@ export const createSchedule = <Cluster extends object>(changed: Set<Cluster>) =>
   const reread = new Set<Cluster>();
   /** Oldest first. */
   const evaluatedAt = new Map<Cluster, Ms>();
+  const isUnsettled = (cluster: Cluster, at: Ms): boolean =>
+    at - (newsAt.get(cluster) ?? -Infinity) < UNSETTLED_MS;
   /** Takes note of a reading that said nothing new. */
   const read = (cluster: Cluster, at: Ms): void => {
-    if (at - (newsAt.get(cluster) ?? -Infinity) < UNSETTLED_MS) reread.add(cluster);
+    if (isUnsettled(cluster, at)) reread.add(cluster);
   };
   const isCalm = (cluster: Cluster, at: Ms): boolean =>
     at - (troubleAt.get(cluster) ?? -Infinity) >= UNSETTLED_MS;
@@ -64,10 +66,23 @@ export const createSchedule = <Cluster extends object>(changed: Set<Cluster>) =>
     },
     /** Whether readings that say nothing new can wait for its next evaluation, because the fleet is large. */
     canWait: (cluster: Cluster, at: Ms): boolean => refreshMs() > REFRESH_MS && isCalm(cluster, at),
+    /**
+     * Lets news of a cluster wait unread for its evaluation, if so many others wait that newer readings will arrive first.
+     * Right after other news, a changed counter would look like news too.
+     * @returns whether it may wait
+     */
+    enqueue: (cluster: Cluster, at: Ms): boolean => {
+      if (changed.size <= MAX_FAST || (isUnsettled(cluster, at) && !changed.has(cluster))) return false;
+      changed.add(cluster);
+      return true;
+    },
     isCalm,
     read,
-    /** @param isFull true once a second */
-    due: (at: Ms, isFull = false): Set<Cluster> => {
+    /**
+     * The most urgent first. Those that the caller doesn't get to remain due.
+     * @param isFull true once a second
+     */
+    *due(at: Ms, isFull = false): Generator<Cluster, void> {
       if (isFull) for (const cluster of evaluatedAt.keys()) read(cluster, at);
       const due = new Set([...changed.values().take(MAX_CHANGED), ...reread.values().take(MAX_UNSETTLED)]);
       const { size } = evaluatedAt;
@@ -83,8 +98,8 @@ export const createSchedule = <Cluster extends object>(changed: Set<Cluster>) =>
         reread.delete(cluster);
         evaluatedAt.delete(cluster);
         evaluatedAt.set(cluster, at);
+        yield cluster;
       }
-      return due;
     },
     remove: (cluster: Cluster): void => {
       changed.delete(cluster);

@@ -1,5 +1,7 @@
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 
+/** Counters grow by a digit now and then. */
+const SLACK_BYTES = 32;
 const DOT = 0x2e;
 const isDigit = (byte = 0): boolean => byte >= 0x30 && byte <= 0x39;
 
@@ -42,22 +44,50 @@ export class StatusBacklog {
   #status: number | null = null;
   readonly #counters = new Set<number>();
   readonly #isCounter = (position: number): boolean => this.#counters.has(position);
-  #held: ProbeAnswer | null = null;
+  /** The response that it holds is copied in place. Kept as it is, it would outlive a garbage collection, like thousands of others. */
+  readonly #times = { sentAt: 0, at: 0, monoAt: 0, rttMs: Number.NaN, date: Number.NaN };
+  #bytes = new Uint8Array(0);
+  /** Null: it holds none. */
+  #length: number | null = null;
 
-  /** @returns whether it holds the response back, in place of an earlier one */
-  hold(answer: ProbeAnswer): boolean {
+  /**
+   * @param mayNewsWait is asked if more than its counters have changed
+   * @returns whether it holds the response back, in place of an earlier one
+   */
+  hold(answer: ProbeAnswer, mayNewsWait = (): boolean => false): boolean {
     const { body, status } = answer;
-    if (body === null || this.#body === null || status !== this.#status) return false;
-    if (!isAlike(this.#body, body, this.#isCounter)) return false;
-    this.#held = answer;
+    if (answer.outcome !== 'ok' || body === null || this.#body === null || status !== this.#status)
+      return false;
+    if (!isAlike(this.#body, body, this.#isCounter) && !mayNewsWait()) return false;
+    if (body.length > this.#bytes.length) this.#bytes = new Uint8Array(body.length + SLACK_BYTES);
+    this.#bytes.set(body);
+    this.#length = body.length;
+    const times = this.#times;
+    times.sentAt = answer.sentAt;
+    times.at = answer.at;
+    times.monoAt = answer.monoAt;
+    times.rttMs = answer.rttMs ?? Number.NaN;
+    times.date = answer.date ?? Number.NaN;
     return true;
   }
 
   /** Removes the response that it holds; null: there is none. */
   take(): ProbeAnswer | null {
-    const held = this.#held;
-    this.#held = null;
-    return held;
+    if (this.#length === null) return null;
+    const body = Buffer.alloc(this.#length, this.#bytes); // not from Node's pool, which it would keep in memory
+    this.#length = null;
+    const { sentAt, at, monoAt, rttMs, date } = this.#times;
+    return {
+      sentAt,
+      at,
+      monoAt,
+      outcome: 'ok',
+      rttMs: Number.isNaN(rttMs) ? null : rttMs,
+      error: null,
+      body,
+      status: this.#status,
+      ...(!Number.isNaN(date) && { date }),
+    };
   }
 
   /** Call it for each response that is read. */

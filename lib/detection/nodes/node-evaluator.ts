@@ -26,6 +26,7 @@ import type { NodeRegistry } from './node-registry.ts';
 import { isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
+import { createTurns } from './turns.ts';
 import type { Decision } from './verdict.ts';
 import { elapsedSilenceMs, heardBeforeSilence } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
@@ -211,6 +212,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   const { output, failures, registry, health, derivedMetrics, versions } = options;
   let lastHistory = 0;
   let evaluations = 0;
+  const turns = createTurns();
 
   const evaluate = (entry: MonitoredNode, now: Instant): void => {
     const at = now.mono;
@@ -301,20 +303,24 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     if (isSilence && at - entry.seriesAt >= MIN_SERIES_INTERVAL_MS) derivedMetrics.writeNode(entry, at);
   };
 
-  const visit = (entry: MonitoredNode, now: Instant, isFull: boolean, isHistoryDue: boolean): void => {
+  const visit = (entry: MonitoredNode, now: Instant, isFullRound: boolean, isHistoryDue: boolean): void => {
     const at = now.mono;
     const { runtime } = entry;
     const silent = runtime.silenceMs(at);
     const isOnTime =
       runtime.plan.via === undefined && entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
+    const takesTurns = !isOnTime && runtime.plan.via === undefined && turns.areTaken();
+    const isFull = takesTurns ? turns.isOf(entry) : isFullRound;
     // A node that is down is evaluated as soon as it responds.
-    const isSettled = isOnTime || (runtime.plan.via === undefined && entry.decision.state === 'down');
+    const isSettled =
+      isOnTime || takesTurns || (runtime.plan.via === undefined && entry.decision.state === 'down');
     if (isSettled && !isFull && !isHistoryDue) return;
     const level = runtime.phi(at);
     keepHistory(entry, level, isHistoryDue);
     if (isSettled && !isFull) return;
     // Each refused probe evaluates a node that is down, and a whole zone may be down.
-    if (!isSettled || isOnTime || at - entry.evaluatedAt >= REEVALUATION_MS) evaluate(entry, now);
+    if (!isSettled || isOnTime || takesTurns || at - entry.evaluatedAt >= REEVALUATION_MS)
+      evaluate(entry, now);
     if (isFull) show(entry, level, at);
   };
 
@@ -340,7 +346,9 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
         registry.historySteps.add(at.wall);
       }
       const due = registry.due();
-      for (const entry of isFull || isHistoryDue ? due.changed(at.mono) : due.late(at.mono)) {
+      const late = due.late(at.mono);
+      turns.begin(at.mono, late.length);
+      for (const entry of isFull || isHistoryDue ? due.changed(at.mono) : late) {
         try {
           if (isBehind && !isFull && !isHistoryDue && awaitsFirstProbe(entry)) continue;
           visit(entry, at, isFull, isHistoryDue);

@@ -14,7 +14,7 @@ import type { SensitivityReport } from '../sensitivity.ts';
 /** The current state of nodes and clusters, and the heartbeats that nodes push. */
 export interface DetectionService {
   /** The changes since a version of the live state; 0 returns everything. */
-  changesSince(version: number): LiveChanges;
+  changesSince(version: number, limit?: number): LiveChanges;
   node(id: NodeId): NodeDetail | null;
   heartbeatTargets(): HeartbeatTarget[];
   /** A page of a cluster's replication groups; null: it has none. */

@@ -2,6 +2,7 @@ import { createWheel, Timer } from '#lib/runtime/wheel.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { createAdmission } from './admission.ts';
 import { dueAt, link } from './pace.ts';
 import { runningOf } from './running.ts';
 import type { Running } from './running.ts';
@@ -34,13 +35,6 @@ export interface Probes {
 
 /** The first probes of new endpoints are spread over this time. */
 const SPREAD_MS = 1000;
-/**
- * First probes per turn. They take twenty times as long as later ones, so that more would delay those. The first probe of
- * a member's endpoint counts as two, since its response is also parsed.
- */
-const MAX_OPENED = 100;
-/** Extra probes per turn. When a zone fails, each of its members needs one over a new connection. */
-const MAX_EXTRA = 40;
 /** Of more endpoints, neighbors are probed together. They lie together in memory, which makes that much faster. */
 const MAX_OFFSETS = 200;
 const MAX_TOGETHER = 50;
@@ -80,10 +74,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
   const counters: ProbeCounters = { probes: 0, failed: 0, skipped: 0, late: 0 };
   let due: readonly Timer[] = [];
   let hurryAt: Ms = 0;
-  let opened = 0;
-  let extras = 0;
-  /** The members' endpoints whose extra probes wait for a later turn. */
-  const queued = new Set<Running>();
+  const admission = createAdmission();
   let postponedUntil = Number.NEGATIVE_INFINITY;
   let probesBeforeTurn = 0;
   let willSleep = false;
@@ -99,12 +90,12 @@ export const createProbes = (options: ProbesOptions): Probes => {
     options.afterReads(coalesce);
   };
   const waiting = new Set<Running>();
-  const send = createSend({ ...options, onAnswer }, wheel, counters, waiting);
+  const send = createSend({ ...options, onAnswer }, wheel, counters, waiting, admission);
 
   const tick = (cohort: Cohort): void => {
     const { entries, intervalMs, isNew } = cohort;
     if (entries.length === 0) return;
-    if (isNew && opened >= MAX_OPENED) {
+    if (isNew && !admission.admitsFirst(entries.length * (cohort.isPaced ? 2 : 1))) {
       cohort.nextAt += Math.min(intervalMs, SPREAD_MS);
       postponedUntil = Math.max(postponedUntil, cohort.nextAt);
       return wheel.schedule(cohort.nextAt, cohort.onTick);
@@ -113,8 +104,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     if (lateMs > LATE_MS) counters.late += entries.length;
     // The next probes stay on the interval grid; those missed during a stall are skipped.
     const missed = Math.max(0, Math.floor(lateMs / intervalMs));
-    if (isNew) opened += entries.length * (cohort.isPaced ? 2 : 1);
-    else counters.skipped += missed * entries.length;
+    if (!isNew) counters.skipped += missed * entries.length;
     cohort.isNew = false;
     const at = cohort.nextAt + missed * intervalMs;
     cohort.nextAt = at + intervalMs - (isNew ? cohort.aheadMs : 0);
@@ -126,13 +116,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
   };
 
   const extra = (entry: Running, fresh?: boolean): void => {
-    if (entry.isInFlight) return;
-    if (extras >= MAX_EXTRA && entry.spec.turn !== undefined) {
-      entry.freshNext ||= fresh === true;
-      return void queued.add(entry);
-    }
-    extras += 1;
-    send([entry], entry.spec.timeoutMs, fresh);
+    if (!entry.isInFlight) send([entry], entry.spec.timeoutMs, fresh, true);
   };
 
   /** Reading responses in between keeps round trips from including the time that it takes to send all other probes. */
@@ -215,9 +199,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     },
     isBehind: () => clock.mono() <= postponedUntil || waiting.values().some(({ isFailing }) => !isFailing),
     turn: () => {
-      opened = 0;
-      extras = 0;
-      for (const entry of Array.from(queued.values().take(MAX_EXTRA))) if (queued.delete(entry)) extra(entry);
+      for (const entry of admission.turn(clock.mono())) extra(entry);
       for (const entry of Array.from(waiting)) if (hasFile(entry) && waiting.delete(entry)) extra(entry);
       probesBeforeTurn = counters.probes;
       if (due.length === 0) hurryAt = clock.mono() + SENDING_MS;

@@ -25,6 +25,8 @@ export interface Running {
   /** Whether its connection was closed since the last response. */
   isReset: boolean;
   resetsIgnoredUntil: Ms;
+  /** The same, or its last probe found the connection closed or refused. */
+  isClosed: boolean;
   /** For an endpoint of a member: the last tick at which it was probed, or another member was for it. */
   scheduledAt: Ms;
   /** Decides at which of its ticks it is probed while its cluster is calm. */
@@ -51,6 +53,7 @@ export const runningOf = (spec: ProbeSpec): Running => ({
   liveness: undefined,
   isReset: false,
   resetsIgnoredUntil: 0,
+  isClosed: false,
   scheduledAt: -Infinity,
   slot: 0,
   stoodInAt: -Infinity,

@@ -8,6 +8,7 @@ import type { Wheel } from '#lib/runtime/wheel.ts';
 import type { Flight, Prober } from '#lib/systems/service/probers.ts';
 
 import type { Pace } from '../clusters/schedule.ts';
+import type { Admission } from './admission.ts';
 import { passOn, QUICK_MS } from './pace.ts';
 import type { createPlannedProber } from './planned-prober.ts';
 import type { Running } from './running.ts';
@@ -76,6 +77,7 @@ export const createSend = (
   wheel: Wheel,
   counters: ProbeCounters,
   waiting: Set<Running>,
+  admission: Admission,
 ) => {
   const { clock } = options;
   const deliver = ({ isRemoved, key, index }: Running, answer: ProbeAnswer): void => {
@@ -96,7 +98,7 @@ export const createSend = (
       onLate: (answer) => deliver(entry, answer),
       onReset: () => {
         if (clock.mono() < entry.resetsIgnoredUntil) return;
-        entry.isReset = true;
+        entry.isReset = entry.isClosed = true;
         options.onReset(entry.spec);
       },
     });
@@ -133,7 +135,9 @@ export const createSend = (
       stopped.note(entry, answer);
       if (entry.isFailing) counters.failed += 1;
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
+      if (entry.isClosed && !entry.isFailing) admission.noteReconnected(answer.monoAt);
       entry.isReset = false;
+      entry.isClosed = answer.outcome === 'refused' || answer.outcome === 'reset';
       if (entry.isRemoved) return;
       if (entry.isFailing) sendOwnHeartbeat(entry);
       passOn(entry, answer, deliver, options.paceOf);
@@ -158,7 +162,7 @@ export const createSend = (
     return timer;
   };
 
-  const send = (entries: readonly Running[], timeoutMs: Ms, fresh?: boolean): void => {
+  const send = (entries: readonly Running[], timeoutMs: Ms, fresh?: boolean, isExtra = false): void => {
     isScarce = !hasFileFor('idle');
     const eachOpen = (work: (entry: Running, flight: Flight) => void): void =>
       entries.forEach((entry, position) => {
@@ -176,7 +180,7 @@ export const createSend = (
       if (fresh === undefined) entry.freshNext = false;
       if (entry.isInFlight) counters.skipped += 1;
       else if (isScarce && !hasFile(entry)) wait(entry);
-      else start(entry, isFresh, volley, position);
+      else if (admission.admits(entry, isExtra, isFresh)) start(entry, isFresh, volley, position);
     });
     const sentAt = clock.mono(); // only now, in case this process stalled while it was sending
     if (volley.waiting === 0) return;

@@ -3,8 +3,10 @@ import { createData } from './data.ts';
 import type { DataOptions, MainForData } from './data.ts';
 import { applyFlags } from '#lib/runtime/flags.ts';
 import { followLoop } from '#lib/runtime/loop-heartbeat.ts';
+import { BEHIND_WATCH_NICE, lowerPriority } from '#lib/runtime/priority.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
+lowerPriority(BEHIND_WATCH_NICE);
 applyFlags();
 runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
   createData(options, {

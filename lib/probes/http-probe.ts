@@ -86,7 +86,9 @@ const requestOf = (target: HttpTarget, url: URL): Buffer => {
     ...(target.body === null ? {} : { 'content-length': String(Buffer.byteLength(body)) }),
   }).map(([name, value]) => [name, value.replace(/[\r\n\0]/g, ' ')] as const);
   const text = requestHead(target.body === null ? 'GET' : 'POST', url, Object.fromEntries(headers));
-  return Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]);
+  const request = Buffer.concat([Buffer.from(text, 'latin1'), Buffer.from(body)]);
+  // A part of Node's pool would keep all of its 64 KiB in memory.
+  return Buffer.alloc(request.length, request);
 };
 
 /** A complete response. */

@@ -26,8 +26,8 @@ export const memoryPlan = (limits: {
   const { memoryBytes, heapBytes } = limits;
   const spare = Math.max(MIN_WORKING_BYTES, Math.floor((memoryBytes - FIXED_BYTES) * WORKING_SHARE));
   const busy = memoryBytes < 1024 * MIB ? 12 : 48;
-  // In a large fleet, each response is kept until the next one, a second later. With more room, fewer of them grow old.
-  const watch = memoryBytes < 2048 * MIB ? Math.min(busy, 24) : 96;
+  // With more room, fewer objects of a large fleet's probes grow old.
+  const watch = memoryBytes < 2048 * MIB ? Math.min(busy, 24) : busy;
   return {
     workingBytes: Math.min(heapBytes, spare),
     youngMb: { data: busy, telemetry: busy, watch, store: 6, history: 12 },

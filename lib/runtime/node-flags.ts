@@ -1,3 +1,5 @@
+import { availableParallelism } from 'node:os';
+
 /** A user's pattern could take seconds for one line, so V8 changes to its linear algorithm after some thousand backtracks. */
 export const REGEXP_FLAGS: readonly string[] = [
   '--enable-experimental-regexp-engine',
@@ -13,6 +15,8 @@ export const NODE_FLAGS: readonly string[] = [
   // In MB. By default, the main thread keeps 128 MB for new objects. The first flag allows twice its value for each of
   // two halves, and unlike the second, it lets workers have their own limits.
   IS_NODE_24 ? '--scavenger-max-new-space-capacity-mb=2' : '--max-semi-space-size=16',
+  // V8's four helper threads would leave the thread that probes a third of a small machine while they collect garbage.
+  `--v8-pool-size=${Math.min(4, Math.max(1, availableParallelism() - 1))}`,
   // Waking other threads takes longer than most collections of new objects.
   '--no-parallel-scavenge',
   // By default, a large heap grows to four times its live size before it is collected.

@@ -1,5 +1,8 @@
 import { setPriority } from 'node:os';
 
+/** For threads that get busy together with `watch` when a zone fails. They still come before pages. */
+export const BEHIND_WATCH_NICE = 3;
+
 /**
  * Lowers the CPU priority of the calling thread, so that a flood of requests doesn't starve the threads that probe
  * and scrape. Linux only: elsewhere, priorities belong to whole processes. Threads and processes that this thread

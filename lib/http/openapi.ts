@@ -1,11 +1,18 @@
+import { stringify } from 'yaml';
 import { z } from 'zod';
 
 import { withBasePath } from '#lib/model/base-path.ts';
+import { mapping } from '#lib/model/task.ts';
+import type { Task } from '#lib/model/task.ts';
 
 import { formerNameOf } from './former-fields.ts';
 import type { Parameters } from './query.ts';
 import type { Description } from './route.ts';
 import { ProblemSchema } from './schema.ts';
+
+export type OpenApi = Record<string, unknown> & { readonly paths: Readonly<Record<string, object>> };
+
+const PATHS = 'paths:\n';
 
 /** Documents the former names of an object's fields. */
 const addFormerFields = (
@@ -52,7 +59,7 @@ const formBody = (query: Parameters): object => ({
 });
 
 /** The OpenAPI 3.1 document of the HTTP API, generated from its routes. */
-export const openApi = (version: string, routes: readonly Description[]): Record<string, unknown> => {
+export function* openApi(version: string, routes: readonly Description[]): Task<OpenApi> {
   const paths: Record<string, Record<string, object>> = {};
   const problem = {
     description: 'What is wrong',
@@ -77,6 +84,7 @@ export const openApi = (version: string, routes: readonly Description[]): Record
         : { requestBody: { content: { 'application/json': { schema: jsonSchema(body, 'input') } } } }),
       responses: { ...content(answer, status), default: problem },
     };
+    yield;
   }
   return {
     openapi: '3.1.0',
@@ -84,4 +92,12 @@ export const openApi = (version: string, routes: readonly Description[]): Record
     servers: [{ url: withBasePath('/') }],
     paths,
   };
-};
+}
+
+/** The same document as YAML. */
+export function* openApiYaml({ paths, ...head }: OpenApi): Task<string> {
+  const parts = yield* mapping(Object.entries(paths), ([path, methods]) =>
+    stringify({ paths: { [path]: methods } }, { aliasDuplicateObjects: false }).slice(PATHS.length),
+  );
+  return `${stringify(head)}${PATHS}${parts.join('')}`;
+}

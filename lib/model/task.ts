@@ -24,3 +24,13 @@ export function* done<T>(value: T): Task<T> {
   yield* [];
   return value;
 }
+
+/** Like `map`, as a task that may be paused after each item. */
+export function* mapping<T, U>(items: Iterable<T>, map: (item: T) => U): Task<U[]> {
+  const results: U[] = [];
+  for (const item of items) {
+    results.push(map(item));
+    yield;
+  }
+  return results;
+}

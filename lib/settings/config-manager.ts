@@ -113,6 +113,8 @@ export const createConfigManager = async ({
   /** The files that the newest configuration names, even if it was rejected: one of them may have been missing. */
   let files = first.files;
   let loadedAt = now();
+  /** Masking a large file takes a second. */
+  let masked: { readonly of: string; readonly text: string } | null = null;
   let rejected: { readonly text: string; readonly error: Text; readonly at: Ms } | null = null;
   let isFollowing = false;
   let following = new AbortController();
@@ -274,7 +276,10 @@ export const createConfigManager = async ({
       file,
       warnings: [...loaded.warnings.map(problemText), ...restartWarnings(), ...discovered().errors],
     }),
-    text: () => maskedText(loaded.text),
+    text: () => {
+      if (masked?.of !== loaded.text) masked = { of: loaded.text, text: maskedText(loaded.text) };
+      return masked.text;
+    },
     reload,
     follow: () => {
       isFollowing = true;

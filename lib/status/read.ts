@@ -4,6 +4,7 @@ import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { currentTitles, iso } from '#lib/http/dto.ts';
+import { mapInTurns } from '#lib/http/in-turns.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
@@ -71,7 +72,7 @@ export const readClusters = async ({ lang, at = null }: ReadOptions): Promise<Cl
   const shown = await readClustersState(at);
   return {
     at: iso(shown.at),
-    clusters: sortClusters(shown).map((cluster) => clusterRowDto(cluster, shown, lang)),
+    clusters: await mapInTurns(sortClusters(shown), (cluster) => clusterRowDto(cluster, shown, lang)),
   };
 };
 
@@ -152,7 +153,7 @@ export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
   return {
     at: iso(shown.at),
     counts: countStates(matching.map((node) => node.status)),
-    nodes: matching.slice(start, end).map((node) => nodeRowDto(node, shown.at)),
+    nodes: await mapInTurns(matching.slice(start, end), (node) => nodeRowDto(node, shown.at)),
     next: end < matching.length ? String(end) : null,
   };
 };
@@ -173,7 +174,7 @@ export const readTimeline = async (query: TimelineQuery): Promise<TimelineDto> =
   return {
     truncated,
     hasTooManyAlerts,
-    lanes: lanes.map((lane) => ({
+    lanes: await mapInTurns(lanes, (lane) => ({
       kind: lane.kind,
       subject: lane.subject,
       segments: lane.segments.map((segment) => ({
@@ -191,7 +192,7 @@ export const readHeartbeatTargets = async (at: Ms | null): Promise<HeartbeatTarg
   const [state, targets] = await Promise.all([shown.state(), shown.heartbeatTargets()]);
   return {
     at: iso(state.at),
-    targets: targets.map((target) =>
+    targets: await mapInTurns(targets, (target) =>
       heartbeatTargetDto(target, state.nodes.get(target.node)?.status.state ?? 'unknown'),
     ),
   };

@@ -1,4 +1,3 @@
-import { stringify } from 'yaml';
 import { z } from 'zod';
 
 import { oidcRoutes } from '#lib/accounts/api/oidc-routes.ts';
@@ -18,7 +17,9 @@ import { backupRoutes } from '#lib/data-folder/api/routes.ts';
 import { heartbeatRoutes } from '#lib/detection/api/routes.ts';
 import { embedRoutes } from '#lib/embeds/api/routes.ts';
 import { eventRoutes } from '#lib/events/api/routes.ts';
-import { openApi } from '#lib/http/openapi.ts';
+import { runInTurns } from '#lib/http/in-turns.ts';
+import { openApi, openApiYaml } from '#lib/http/openapi.ts';
+import type { OpenApi } from '#lib/http/openapi.ts';
 import { route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import { incidentRoutes } from '#lib/incidents/api/routes.ts';
@@ -60,8 +61,10 @@ import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/route
 import { live } from '../handle.ts';
 import { withFormerRoutes } from './former-routes.ts';
 
-/** The OpenAPI document, once it was requested. */
-let document: Record<string, unknown> | null = null;
+/** The OpenAPI document and its YAML, once they were requested. Each takes about a second to make. */
+let document: Promise<OpenApi> | null = null;
+let yaml: Promise<string> | null = null;
+const readDocument = (): Promise<OpenApi> => (document ??= runInTurns(openApi(live().version, routes)));
 
 /** The routes that pages use. Their types are the browser's client. */
 const pageRoutes = [
@@ -128,15 +131,13 @@ export const routes: readonly Route[] = withFormerRoutes([
     summary: 'This document, at the place where Prometheus has its own',
     answer: 'application/yaml',
     handle: async () => {
-      const text = stringify((document ??= openApi(live().version, routes)), {
-        aliasDuplicateObjects: false,
-      });
+      const text = await (yaml ??= readDocument().then((read) => runInTurns(openApiYaml(read))));
       return new Response(text, { headers: { 'content-type': 'application/yaml; charset=utf-8' } });
     },
   }),
   route('get /api/openapi.json', {
     summary: 'This document',
     answer: z.record(z.string(), z.unknown()),
-    handle: async () => (document ??= openApi(live().version, routes)),
+    handle: readDocument,
   }),
 ]);

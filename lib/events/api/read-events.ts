@@ -1,6 +1,7 @@
 import 'server-only';
 
 import { iso } from '#lib/http/dto.ts';
+import { mapInTurns } from '#lib/http/in-turns.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
@@ -56,7 +57,7 @@ export const readEvents = async (query: QueryOf<typeof EVENTS_QUERY>): Promise<E
     cursor === null ? null : String(cursor),
     order ?? 'newest',
   );
-  return { events: events.map((event) => eventDto(event, lang)), next };
+  return { events: await mapInTurns(events, (event) => eventDto(event, lang)), next };
 };
 
 export const readEventDensity = async (from: Ms, to: Ms, buckets: number): Promise<EventDensityDto> => {

@@ -206,11 +206,10 @@ const historyOf = async (
 };
 
 /** How long a cluster had no leader, based on its election events up to `until`. */
-const leaderlessMs = (history: readonly Event[], cluster: ClusterId, until: Ms): Ms => {
+const leaderlessMs = (history: readonly Event[], until: Ms): Ms => {
   let lostAt: Ms | null = null;
   let total = 0;
-  for (const { kind, cluster: of, at } of history) {
-    if (of !== cluster) continue;
+  for (const { kind, at } of history) {
     if (kind === 'leader.lost') lostAt ??= at;
     if (kind === 'leader.elected' && lostAt !== null) {
       total += at - lostAt;
@@ -239,21 +238,24 @@ const impactsOf = async (
     node: null,
     kinds: ['level'],
   });
+  const lanesOf = Map.groupBy(lanes, ({ subject }) => subject);
+  const eventsOf = Map.groupBy(during, ({ cluster }) => cluster);
   return concerned.map((cluster) => {
+    const events = eventsOf.get(cluster) ?? [];
     const lasted = (effect: Effect): Ms =>
-      lanes
-        .flatMap(({ subject, segments }) => (subject === cluster ? segments : []))
+      (lanesOf.get(cluster) ?? [])
+        .flatMap(({ segments }) => segments)
         .filter((segment) => effectDuring(segment) === effect)
         .reduce((sum, { from, to }) => sum + to - from, 0);
     return {
       cluster,
       name: clusters.get(cluster)?.status.name ?? cluster,
-      leaderlessMs: leaderlessMs(during, cluster, until),
+      leaderlessMs: leaderlessMs(events, until),
       lostMs: lasted('stops-writes'),
       partlyLostMs: lasted('stops-some-writes'),
       atRiskMs: lasted('endangers'),
       degradedMs: lasted('weakens'),
-      elections: during.filter(({ kind, cluster: of }) => kind === 'leader.elected' && of === cluster).length,
+      elections: events.filter(({ kind }) => kind === 'leader.elected').length,
     };
   });
 };

@@ -8,9 +8,11 @@ import { runSync } from '#lib/model/task.ts';
 import { federationText } from './format.ts';
 import { createExpositionCache } from './cache.ts';
 
+const federated = (...args: Parameters<typeof federationText>) => runSync(federationText(...args));
+
 test('formats a federation page with one type per name, sorted names, timestamps and external labels', () => {
   assert.equal(
-    federationText(
+    federated(
       [
         { labels: { __name__: 'b', z: '1', a: 'say "x"\\\n' }, at: 1000, value: 1e6 },
         { labels: { __name__: 'a', instance: 'h', site: 'own' }, at: 2500, value: 0.5 },
@@ -31,7 +33,7 @@ test('round-trips every value, timestamp and label value', () => {
       fc.integer({ min: -1e13, max: 1e13 }),
       fc.string({ unit: 'grapheme' }),
       (value, at, label) => {
-        const page = federationText([{ labels: { __name__: 'm', l: label, instance: 'i' }, at, value }], {});
+        const page = federated([{ labels: { __name__: 'm', l: label, instance: 'i' }, at, value }], {});
         let seen: unknown = null;
         const cache = createExpositionCache(
           { add: (labels) => ((seen = labels), 0) },
@@ -62,14 +64,14 @@ test('writes values with an exponent where other exporters do', () => {
     [0.1 + 0.2, '0.30000000000000004'],
   ] as const)
     assert.equal(
-      federationText([{ labels: { __name__: 'm', instance: '' }, at: 1, value }], {}).split('\n')[1],
+      federated([{ labels: { __name__: 'm', instance: '' }, at: 1, value }], {}).split('\n')[1],
       `m{instance=""} ${text} 1`,
     );
 });
 
 test('replaces characters that older versions don’t accept in names, instead of an unreadable page', () => {
   assert.equal(
-    federationText(
+    federated(
       [
         { labels: { __name__: 'http.requests', 'service.name': 'a.b', instance: 'i' }, at: 1, value: 1 },
         { labels: { __name__: '5xx:rate', instance: 'i' }, at: 1, value: 2 },
@@ -87,7 +89,7 @@ http_requests{instance="i",data_center="x"} 3 1
   const name = fc.string({ unit: 'grapheme', minLength: 1 });
   fc.assert(
     fc.property(name, fc.dictionary(name, name), fc.dictionary(name, name), (metric, labels, external) => {
-      const page = federationText([{ labels: { ...labels, __name__: metric }, at: 1, value: 1 }], external);
+      const page = federated([{ labels: { ...labels, __name__: metric }, at: 1, value: 1 }], external);
       const cache = createExpositionCache(
         { add: () => 0 },
         { samples: 0, labels: 0, labelNameBytes: 0, labelValueBytes: 0 },

@@ -1,5 +1,7 @@
 import { compareLabels } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
+import { mapping } from '#lib/model/task.ts';
+import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const MIN_PLAIN_EXPONENT = -4;
@@ -63,22 +65,21 @@ export interface FederatedSample {
  * doesn't have. `instance` is always present, if only as an empty string, so that the scraping server doesn't add
  * its own (Prometheus documentation, "Federation").
  */
-export const federationText = (samples: readonly FederatedSample[], external: Labels): string => {
+export function* federationText(samples: readonly FederatedSample[], external: Labels): Task<string> {
   const added = Object.entries({ instance: '', ...withPlainNames(external) }).toSorted(([a], [b]) =>
     byText(a, b),
   );
+  const named = yield* mapping(samples, (sample) => ({ sample, labels: withPlainNames(sample.labels) }));
+  const families = [...Map.groupBy(named, ({ labels }) => nameOf(labels))].sort(([a], [b]) => byText(a, b));
   let text = '';
-  let last = '';
-  for (const { labels, at, value } of samples
-    .toSorted((a, b) => compareLabels(a.labels, b.labels))
-    .map((sample) => ({ ...sample, labels: withPlainNames(sample.labels) }))
-    .sort((a, b) => byText(nameOf(a.labels), nameOf(b.labels)))) {
-    const name = nameOf(labels);
+  for (const [name, family] of families) {
     if (name === '') continue;
-    if (name !== last) text += `# TYPE ${name} untyped\n`;
-    last = name;
-    const pairs = [...pairsOf(labels), ...added.filter(([label]) => labels[label] === undefined)];
-    text += `${keyText(name, pairs)} ${valueText(value)} ${at}\n`;
+    text += `# TYPE ${name} untyped\n`;
+    for (const { sample, labels } of family.sort((a, b) => compareLabels(a.sample.labels, b.sample.labels))) {
+      const pairs = [...pairsOf(labels), ...added.filter(([label]) => labels[label] === undefined)];
+      text += `${keyText(name, pairs)} ${valueText(sample.value)} ${sample.at}\n`;
+      yield;
+    }
   }
   return text;
-};
+}

@@ -230,6 +230,6 @@ test(
       value: Number(value.replace('Inf', 'Infinity')),
     }));
     const theirs = await (await fetch(`${base}/federate?match[]=${matching}`)).text();
-    assert.deepEqual(untimed(federationText(samples, {})), untimed(theirs));
+    assert.deepEqual(untimed(runSync(federationText(samples, {}))), untimed(theirs));
   },
 );

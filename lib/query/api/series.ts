@@ -2,6 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { mapInTurns } from '#lib/http/in-turns.ts';
 import { problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { ApiError } from '#lib/http/prometheus/envelope.ts';
 import { LIMIT, optionalTime, truncate } from '#lib/http/prometheus/params.ts';
@@ -60,7 +61,7 @@ const seriesRoute = prometheusRoute('/api/v1/series', {
     );
     const sorted = selectors.length === 1 ? found : found.toSorted(compareLabels);
     const { items, warnings } = truncate(sorted, limit);
-    return { data: `[${items.map(labelsJson).join(',')}]`, warnings };
+    return { data: `[${(await mapInTurns(items, labelsJson)).join(',')}]`, warnings };
   },
 });
 

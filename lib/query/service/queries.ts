@@ -417,7 +417,7 @@ export const createQueries = (sources: QuerySources) => {
     },
     /** The body of `/federate` at a time. */
     federate: async (selectors: Selectors, at: Ms): Promise<string> =>
-      federationText(await read(newest(selectors, at)), sources.externalLabels()),
+      read(federationText(await read(newest(selectors, at)), sources.externalLabels())),
   };
 
   function* newest(selectors: Selectors, at: Ms): Task<Newest[]> {

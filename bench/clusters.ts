@@ -5,11 +5,14 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 
+import { z } from 'zod';
+
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 
-import { membersOf } from './clusters/fleet.ts';
+import { FAILING_ZONE, FAULTS, membersOf } from './clusters/fleet.ts';
 import type { FleetSpec } from './clusters/fleet.ts';
+import { LARGE_REQUESTS, longestWaitBeside } from './clusters/waits.ts';
 import { freePort } from './harness/ports.ts';
 import { startProduct } from './harness/product.ts';
 import type { Product } from './harness/product.ts';
@@ -20,19 +23,22 @@ import { cpuByThread, median, memoryOf, shareOfCore } from './prometheus/peers.t
 /**
  * What it costs to judge many clusters.
  * - `node bench/clusters.ts raft|etcd [--clusters 200] [--against BUILT_CHECKOUT]`: CPU while all are calm.
- * - `node bench/clusters.ts zone [--clusters 1000] [--against BUILT_CHECKOUT]`: a zone fails, compared with 20 clusters.
+ * - `node bench/clusters.ts zone [--clusters 1000] [--fault killed|frozen] [--against BUILT_CHECKOUT]`: a zone fails, compared with 20 clusters.
  */
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
     clusters: { type: 'string' },
     against: { type: 'string' },
+    fault: { type: 'string', default: 'killed' },
     seconds: { type: 'string', default: '30' },
   },
 });
+const fault = z.enum(FAULTS).parse(values.fault);
 const SPAN_MS = 1000 * Number(values.seconds);
 /** New clusters are asked at the fast pace for 15 s. */
 const WARM_UP_MS = 20_000;
+const FEW = 20;
 const ROOT = path.join(import.meta.dirname, '..');
 
 const startChild = async (
@@ -136,12 +142,17 @@ const loseZone = async (clusters: number, against?: string): Promise<number> => 
   if (other !== null) console.log(`  ratio ${(own / other).toFixed(2)}`);
   const sent = (name: string) =>
     receiver.received.find(({ body }) => body.alerts.some(({ labels }) => labels.alertname === name));
+  const stalled = async (): Promise<string> =>
+    (await product.get<StatusDto>('/api/status')).monitor.stallSeconds.toFixed(1);
+  const stalledBefore = await stalled();
   const failedAt = Date.now();
-  servers.send('b');
+  servers.send(fault);
   const page = await eventually('a page', () => sent('NodeDown'));
   await measure('  with a zone down', product.process);
   const lost = new Set(
-    membersOf(spec).flatMap((members) => members.flatMap(({ node, zone }) => (zone === 'b' ? node : []))),
+    membersOf(spec).flatMap((members) =>
+      members.flatMap(({ node, zone }) => (zone === FAILING_ZONE ? node : [])),
+    ),
   );
   const downs: EventsDto['events'] = [];
   for (let cursor: string | null = ''; cursor !== null;) {
@@ -153,7 +164,7 @@ const loseZone = async (clusters: number, against?: string): Promise<number> => 
   }
   const wrong = downs.filter(({ node, at }) => !lost.has(node ?? '') || Date.parse(at) < failedAt).length;
   const lastMs = Math.max(...downs.map(({ at }) => Date.parse(at))) - failedAt;
-  const { stallSeconds } = (await product.get<StatusDto>('/api/status')).monitor;
+  const stalledInAll = await stalled();
   const isDegraded = JSON.stringify(await product.get('/api/alerts?q=MonitorDegraded')).includes(
     'MonitorDegraded',
   );
@@ -161,19 +172,25 @@ const loseZone = async (clusters: number, against?: string): Promise<number> => 
     `  paged after ${page.at - failedAt} ms; ${downs.length - wrong} of ${lost.size} down after ${lastMs} ms, ${wrong} falsely`,
   );
   console.log(
-    `  stalled for ${stallSeconds} s, MonitorDegraded: ${isDegraded}; the Overview takes ${(await overviewMs(product)).toFixed(0)} ms`,
+    `  stalled for ${stalledInAll} s (${stalledBefore} s before the fault), MonitorDegraded: ${isDegraded}; the Overview takes ${(await overviewMs(product)).toFixed(0)} ms`,
   );
+  for (const request of clusters > FEW ? LARGE_REQUESTS : [])
+    console.log(
+      `  others wait up to ${(await longestWaitBeside(product.url, request)).toFixed(0)} ms for ${request}`,
+    );
   if (wrong > 0 || isDegraded) process.exitCode = 1;
   return page.at - failedAt;
 };
 
 const [load = 'raft'] = positionals;
 if (load === 'zone') {
-  const fewMs = await loseZone(20);
+  const fewMs = await loseZone(FEW);
   const manyMs = await loseZone(Number(values.clusters ?? 1000), values.against);
   console.log(
-    `The first notification takes ${(manyMs / fewMs).toFixed(1)} times as long as with 20 clusters`,
+    `The first notification takes ${(manyMs / fewMs).toFixed(1)} times as long as with ${FEW} clusters`,
   );
 } else if (load === 'raft' || load === 'etcd') await calm(load, Number(values.clusters ?? 200));
 else
-  throw new Error('usage: clusters raft|etcd|zone [--clusters N] [--seconds N] [--against BUILT_CHECKOUT]');
+  throw new Error(
+    'usage: clusters raft|etcd|zone [--clusters N] [--seconds N] [--fault NAME] [--against BUILT_CHECKOUT]',
+  );

@@ -19,6 +19,8 @@ const { values, positionals } = parseArgs({
 const SYSTEMS = new Map(Object.entries({ 'etcd-1s': etcdWith(1000), 'etcd-5s': etcdWith(5000), zookeeper }));
 const TURNS: readonly LeaderFault[] = ['kill', 'kill', 'freeze', 'kill', 'kill', 'isolate'];
 const AWAY_MS = 4000;
+/** A second, less the time by which we may learn of an election late. */
+const MAX_SHOWN_MS = 800;
 
 enterNamespace(true);
 
@@ -31,12 +33,19 @@ for (const name of positionals.length === 0 ? SYSTEMS.keys() : positionals) {
   const cluster = running.adopt(await startCluster(system), (each) => each.stop());
   const product = await startQuorate([cluster], values.built);
   running.defer(async () => void (await product.stop()));
-  const { logged, recorded, lost, timeline } = await failOver(cluster, product, faults, AWAY_MS);
+  const { logged, recorded, lost, shownAfterMs, timeline } = await failOver(
+    cluster,
+    product,
+    faults,
+    AWAY_MS,
+  );
   console.error(timeline.join('\n'));
   const areEqual = isDeepStrictEqual(logged, recorded);
   console.log(
     `${name} ${versionOf(system)}: ${faults.length} failovers, ${logged.length} elections in its log, ${recorded.length} recorded with ${lost.length} losses: ${areEqual ? 'equal' : 'DIFFERENT'}`,
   );
+  console.log(`  killed leaders' successors were shown after ${shownAfterMs.join(', ')} ms`);
+  if (shownAfterMs.some((ms) => ms > MAX_SHOWN_MS)) process.exitCode = 1;
   if (!areEqual) {
     console.log(`  its log:  ${logged.join(', ')}\n  recorded: ${recorded.join(', ')}`);
     process.exitCode = 1;

@@ -1,4 +1,7 @@
 const ZONES = ['a', 'b', 'c'];
+export const FAILING_ZONE = 'b';
+export const FAULTS = ['killed', 'frozen'] as const;
+export type Fault = (typeof FAULTS)[number];
 
 export interface FleetSpec {
   readonly system: 'raft' | 'etcd';

@@ -1,16 +1,16 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import type { Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 
-import { membersOf } from './fleet.ts';
-import type { FleetSpec } from './fleet.ts';
+import { FAILING_ZONE, membersOf } from './fleet.ts';
+import type { Fault, FleetSpec } from './fleet.ts';
 import { respondAsEtcd, respondAsRaft } from './responses.ts';
 
-/** A child process that serves a fleet with little CPU. A message from its parent names a zone that fails. */
+/** A child process that serves a fleet with little CPU. A message from its parent is a fault of one zone. */
 const spec: FleetSpec = JSON.parse(process.argv[2] ?? '');
 const respond = spec.system === 'etcd' ? await respondAsEtcd(spec.port) : respondAsRaft;
 let lostZone: string | null = null;
-const stops: { readonly zone: string; readonly stop: () => void }[] = [];
+const inZone: { readonly server: Server; readonly sockets: ReadonlySet<Socket> }[] = [];
 
 for (const members of membersOf(spec))
   for (const [index, { host, zone }] of members.entries()) {
@@ -20,6 +20,7 @@ for (const members of membersOf(spec))
       socket.on('data', (request) => {
         const path = /^(?:GET|POST) (\S+)/.exec(request.toString())?.[1];
         if (path === undefined) return; // the body of a request
+        if (zone === lostZone) return;
         const body = respond(members, index, path, lostZone);
         socket.cork();
         socket.write(`HTTP/1.1 200 OK\r\ncontent-length: ${body.length}\r\n\r\n`);
@@ -28,17 +29,15 @@ for (const members of membersOf(spec))
       });
     });
     await once(server.listen(spec.port, host), 'listening');
-    stops.push({
-      zone,
-      stop: () => {
-        server.close();
-        for (const socket of sockets) socket.destroy();
-      },
-    });
+    if (zone === FAILING_ZONE) inZone.push({ server, sockets });
   }
-process.on('message', (failed: string) => {
-  lostZone = failed;
-  for (const { zone, stop } of stops) if (zone === failed) stop();
+process.on('message', (fault: Fault) => {
+  lostZone = FAILING_ZONE;
+  if (fault === 'frozen') return;
+  for (const { server, sockets } of inZone) {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  }
 });
 process.on('disconnect', () => process.exit());
 process.send?.('ready');

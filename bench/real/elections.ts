@@ -20,6 +20,8 @@ export interface Elections {
   readonly recorded: readonly string[];
   /** The leaders whose loss Quorate has recorded. */
   readonly lost: readonly string[];
+  /** For each killed leader: from when the members named its successor, who are asked every 200 ms, until the API did. */
+  readonly shownAfterMs: readonly Ms[];
   /** The faults and all events about leaders, with their times. */
   readonly timeline: readonly string[];
 }
@@ -63,12 +65,19 @@ export const failOver = async (
   const earlier = logged().length;
   const from = new Date().toISOString();
   const done: string[] = [];
+  const shownAfterMs: Ms[] = [];
+  const isShown = async (): Promise<boolean> =>
+    nameOf((await product.get<ClusterDto>(`/api/clusters/${system.id}`)).leader?.node) === truth.leader();
   for (const fault of faults) {
     const inject = cluster[fault];
     if (inject === null) throw new Error('cutting a member off needs namespaces and nftables');
     done.push(`${new Date().toISOString()} ${fault} ${leader}, after: ${said}`);
     await inject(leader);
     await eventually('the next leader', () => ![null, leader].includes(truth.leader()));
+    if (fault === 'kill') {
+      await eventually('its successor is shown', isShown, 60_000, 50);
+      shownAfterMs.push(Date.now() - (truth.leaders.at(-1)?.at ?? 0));
+    }
     await pause(awayMs);
     done.push(`${new Date().toISOString()} repair ${leader}`);
     await { kill: cluster.restart, freeze: cluster.thaw, isolate: cluster.reconnect }[fault](leader);
@@ -89,6 +98,7 @@ export const failOver = async (
       logged: logged().slice(earlier),
       recorded: textsOf('leader.elected'),
       lost: textsOf('leader.lost'),
+      shownAfterMs,
       timeline: [...done, ...all.map(({ at, kind, text }) => `${at}   ${kind} ${text}`)].toSorted(),
     };
   };

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 
 import type { Ms } from '#lib/model/time.ts';
 
@@ -49,7 +50,7 @@ export const etcdWith = (electionMs: Ms): RealSystem => ({
   },
   termsWon: ({ folder }) =>
     Array.from(
-      readFileSync(`${folder}/etcd.log`, 'utf8').matchAll(/became leader at term (\d+)/g),
+      readFileSync(`${folder}/${path.basename(ETCD)}.log`, 'utf8').matchAll(/became leader at term (\d+)/g),
       ([, term]) => Number(term),
     ),
 });

@@ -143,7 +143,7 @@ const loseZone = async (clusters: number, against?: string): Promise<number> => 
   const sent = (name: string) =>
     receiver.received.find(({ body }) => body.alerts.some(({ labels }) => labels.alertname === name));
   const stalled = async (): Promise<string> =>
-    (await product.get<StatusDto>('/api/status')).monitor.stallSeconds.toFixed(1);
+    ((await product.get<StatusDto>('/api/status')).monitor.stallSeconds ?? NaN).toFixed(1);
   const stalledBefore = await stalled();
   const failedAt = Date.now();
   servers.send(fault);

@@ -11,6 +11,7 @@ import { NO_POSTGRES, PASSWORD, startPostgres } from '#bench/harness/postgres.ts
 import type { PostgresServer } from '#bench/harness/postgres.ts';
 import { mountSmallDisk } from '#bench/harness/small-disk.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { createSecrets } from '#bench/real/secrets.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
@@ -94,6 +95,33 @@ void describe('PostgreSQL as its clients use it', { skip: NO_POSTGRES }, () => {
       'connect',
       'connect',
     ]);
+  });
+
+  void test('a wrong password is reported as a refused login, also during the pause; a missing database isn’t', async () => {
+    const [clock, connector] = [{ wall: Date.now, mono: () => 0 }, createConnector()];
+    const wrong = { system: 'patroni', port: server.port, access: login('wrong') };
+    for (let i = 0; i < 2; i += 1)
+      assert.equal((await checkOnce(wrong, clock, connector)).isLoginRefused, true);
+    assert.equal((await read({ database: 'none' })).isLoginRefused, undefined);
+  });
+
+  void test('the next read after the renewal of an expired certificate succeeds', async (t) => {
+    const secrets = createSecrets();
+    t.after(() => rmSync(secrets.folder, { recursive: true }));
+    const secure = await startPostgres();
+    t.after(secure.remove);
+    secure.put('server.key', readFileSync(secrets.key, 'utf8'));
+    await secure.query('ALTER SYSTEM SET ssl = on');
+    const access = { ...login(PASSWORD), tls: { ...TLS, ca: readFileSync(secrets.ca, 'utf8') } };
+    const [clock, connector] = [{ wall: Date.now, mono: () => 0 }, createConnector()];
+    const readWithCertificate = async (validMs: number) => {
+      secrets.issue([], validMs);
+      secure.put('server.crt', readFileSync(secrets.cert, 'utf8'));
+      await secure.restart();
+      return checkOnce({ system: 'patroni', port: secure.port, access }, clock, connector);
+    };
+    assert.equal((await readWithCertificate(-60_000)).error, 'certificate has expired');
+    assert.partialDeepStrictEqual(await readWithCertificate(3_600_000), { outcome: 'ok', did: 'read' });
   });
 
   void test('the write keeps one row, and doesn’t touch a table of another shape', async () => {

@@ -1,8 +1,10 @@
 import { DatabaseError } from 'pg';
 
+import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, connect, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { translated } from './errors.ts';
@@ -23,6 +25,12 @@ const readRecovery = (attempt: Attempt): Promise<Partial<ClientResult>> =>
     return { isWritable: rows[0]?.standby === false, durationMs: attempt.clock.mono() - began };
   });
 
+const resultOf = ({ kind, error }: Refusal): Partial<ClientResult> => ({
+  did: 'connect',
+  error,
+  ...(kind === 'login' && { isLoginRefused: true }),
+});
+
 /** A server that turns down our login still shows that it takes new clients. */
 const read: ClientRequest = async (attempt) => {
   const { target, clock, connector, signal } = attempt;
@@ -30,7 +38,7 @@ const read: ClientRequest = async (attempt) => {
   const standing = attempts.standing(READ, clock.mono());
   if (standing !== null) {
     await connect(attempt);
-    return { did: 'connect', error: standing.error };
+    return resultOf(standing);
   }
   try {
     const result = await readRecovery(attempt);
@@ -40,10 +48,12 @@ const read: ClientRequest = async (attempt) => {
     const failure = translated(cause);
     const { outcome, error } = failureOf(failure, signal);
     if (outcome === 'denied') {
-      const kind = failure instanceof LoginRefused ? 'login' : 'permission';
-      // PostgreSQL logs each of these, but not a client that leaves without a password.
-      if (!(cause instanceof NoPassword)) attempts.refused(READ, { kind, error }, clock.mono());
-      return { did: 'connect', error };
+      const refusal: Refusal = { kind: failure instanceof LoginRefused ? 'login' : 'permission', error };
+      // PostgreSQL logs each of these, but not a client that leaves without a password. An expired certificate is
+      // reported as an outage, which must end with its renewal.
+      if (!(cause instanceof NoPassword) && faultIn(error) !== 'certificate-expired')
+        attempts.refused(READ, refusal, clock.mono());
+      return resultOf(refusal);
     }
     if (cause instanceof DatabaseError && TAKES_NO_CLIENTS.includes(cause.code ?? ''))
       return { outcome: 'unreachable', isTurnedAway: true, error };

@@ -26,8 +26,8 @@ const typeOf = (schema: Schema): string => {
   if (schema.title !== undefined) return schema.title;
   if (schema.const !== undefined) return code(String(schema.const));
   if (schema.enum !== undefined) return codes(schema.enum.filter((value) => value !== null).map(String));
-  const [variant] = schema.anyOf ?? schema.oneOf ?? [];
-  if (variant !== undefined) return typeOf(variant);
+  const variants = (schema.anyOf ?? schema.oneOf ?? []).map(typeOf).filter((type) => type !== 'null');
+  if (variants.length > 0) return [...new Set(variants)].join(' or ');
   const [type = 'object'] = [schema.type].flat();
   return TYPES[type] ?? type;
 };

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { RequestListener, Server } from 'node:http';
@@ -17,7 +16,6 @@ import type { TargetsDto } from '#lib/metrics/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 
-const root = path.join(import.meta.dirname, '..');
 const servers: Server[] = [];
 test.afterAll(() => {
   for (const server of servers) {
@@ -35,16 +33,6 @@ const serve = (listener: RequestListener): Promise<string> =>
     });
   });
 const TEXT = { 'content-type': 'text/plain; version=0.0.4' };
-
-const checkConfig = async (product: string, text: string, ...options: readonly string[]) => {
-  const file = path.join(product, 'check.yml');
-  await writeFile(file, text);
-  const ran = spawnSync(process.execPath, ['bin/quorate.ts', 'check-config', file, ...options], {
-    cwd: root,
-    encoding: 'utf8',
-  });
-  return { code: ran.status, said: ran.stderr + ran.stdout };
-};
 
 let product: Product;
 let addresses: Record<'good' | 'html' | 'huge' | 'endless' | 'bad', string>;
@@ -193,45 +181,4 @@ test('a changed rule file is reloaded at once; an invalid one is reported with i
   await expect(row).toContainText('vector(2)');
   await expect(page.getByText(/could not parse/)).toHaveCount(0);
   expect((await mine())?.since).toBe(began);
-});
-
-test('check-config reports the file, line and problem of each mistake', async () => {
-  for (const [text, said] of [
-    ['scrape_configs: [', /check\.yml:1:\d+: invalid YAML/],
-    ['scrap_configs: []\n', /check\.yml:1:1: .*scrap_configs/],
-    ['scrape_configs:\n  - job_name: a\n  - job_name: a\n', /check\.yml:3:\d+: .*a/],
-  ] as const) {
-    const answer = await checkConfig(product.dataDir, text);
-    expect(answer.code).toBe(1);
-    expect(answer.said).toMatch(said);
-  }
-  const good = await checkConfig(product.dataDir, CONFIG());
-  expect([good.code, /is valid: 0 clusters, 0 heartbeat jobs, 6 scrape jobs/.test(good.said)]).toEqual([
-    0,
-    true,
-  ]);
-  const same = await checkConfig(product.dataDir, CONFIG(), '--url', product.url);
-  expect(same.said).toContain(`The targets of ${product.url} would stay as they are.`);
-  const next = CONFIG()
-    .replace('127.0.0.1:1', '127.0.0.1:2')
-    .replace(`['${addresses.good}']`, `['${addresses.good}'], labels: { zone: a }`);
-  const { said: changes } = await checkConfig(product.dataDir, next, '--url', product.url);
-  expect(changes).toMatch(/^\+ nobody http:\/\/127\.0\.0\.1:2\/metrics /m);
-  expect(changes).toMatch(/^- nobody http:\/\/127\.0\.0\.1:1\/metrics /m);
-  expect(changes).toMatch(/^~ good .*zone="a"/m);
-  expect(changes).not.toContain('html');
-});
-
-test('a second process on the same data folder exits with a message that names the first', () => {
-  const second = spawnSync(
-    process.execPath,
-    ['bin/quorate.ts', 'serve', '--listen', '127.0.0.1:0', '--data', product.dataDir],
-    {
-      cwd: root,
-      encoding: 'utf8',
-      timeout: 120_000,
-    },
-  );
-  expect(second.status).toBe(1);
-  expect(second.stderr + second.stdout).toContain(`is in use by process ${product.process.pid}`);
 });

@@ -10,6 +10,7 @@ import { startNodeExporter } from '#bench/harness/prometheus.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { exprOf } from '#lib/model/rules/condition.ts';
@@ -112,6 +113,9 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText(
     'quorate_member_applied_lag{cluster="orders"} > 1000',
   );
+  // The lag may join the incident after its first message, and would then wait five minutes for the next one.
+  const [added] = (await product.get<ReceiversDto>('/api/receivers')).receivers;
+  await product.change(`PUT /api/receivers/${added?.id}`, { ...added, groupIntervalMs: 1000 });
   const host = await start(startNodeExporter());
   for (const [name, { address }] of Object.entries({ host, mesh: await start(startMesh()) }))
     await product.change('POST /api/targets', {

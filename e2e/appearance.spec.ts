@@ -54,7 +54,9 @@ for (const [theme, lang, width, half] of [
     ]);
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.message));
-    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+    page.on('console', (message) => {
+      if (message.type() === 'error') errors.push(`${message.location().url}: ${message.text()}`);
+    });
     const check = async (what: string): Promise<void> => {
       await expect(page.locator('h1'), what).not.toBeEmpty();
       await expect(page.locator('.skeleton'), what).toHaveCount(0);

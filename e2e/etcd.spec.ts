@@ -81,6 +81,12 @@ const truth = (cluster: EtcdCluster) =>
       ? first
       : null;
   });
+/** Waits until Quorate shows the leader and term that the members report. An election may come between two reads. */
+const agreeing = (cluster: EtcdCluster, name = 'orders'): Promise<ClusterDto> =>
+  eventually(`${name} has the leader and term of its members`, async () => {
+    const [{ leader, term }, shown] = [await truth(cluster), await read(name)];
+    return shown.leader?.node === leader && shown.leader.term?.text === String(term) && shown;
+  });
 const nodesOf = async (cluster: string): Promise<string[]> =>
   (await product.get<NodesDto>(`/api/nodes?cluster=${cluster}`)).nodes.map(({ id }) => id).toSorted();
 const kindsSince = async (from: string): Promise<Set<string>> => {
@@ -89,11 +95,12 @@ const kindsSince = async (from: string): Promise<Set<string>> => {
 };
 
 test('finds three members with roles, indexes and peers from one seed', async () => {
-  const cluster = await healthy();
-  const { leader, term } = await truth(etcd);
-  expect(cluster.system).toBe('etcd');
-  expect([cluster.leader?.node, cluster.leader?.term?.text]).toEqual([leader, String(term)]);
-  expect(cluster.members.filter(({ role }) => role === 'leader')).toHaveLength(1);
+  await healthy();
+  expect((await agreeing(etcd)).system).toBe('etcd');
+  await when(
+    'one member leads',
+    ({ members }) => members.filter(({ role }) => role === 'leader').length === 1,
+  );
   const full = await when(
     'peers, round trips and fsync',
     ({ peers, members }) =>
@@ -154,12 +161,13 @@ test('follows a killed and a frozen leader', async ({ page }) => {
     now.members.some(({ node, state }) => node === next && state === 'down'),
   );
   etcd.thaw(next);
-  expect((await healthy()).leader?.node).toBe((await truth(etcd)).leader);
+  await healthy();
+  await agreeing(etcd);
 });
 
 test('reads etcd over TLS with client certificates; if certificates are missing or untrusted, members show why they can’t be read', async () => {
-  const cluster = await when('its member is up', ({ members }) => members[0]?.state === 'up', 'secure');
-  expect(cluster.leader?.node).toBe((await truth(secure)).leader);
+  await when('its member is up', ({ members }) => members[0]?.state === 'up', 'secure');
+  await agreeing(secure, 'secure');
   const readError = async (name: string): Promise<string | null | undefined> => {
     const { members } = await when('an unreadable member', (now) => now.members[0]?.readError != null, name);
     return members[0]?.readError;

@@ -69,7 +69,10 @@ test('the headline names the silent rack, the legend counts every node, and the 
 }) => {
   await openPage(page, product.url);
   await expect(page.getByTestId('verdict')).toHaveText('Rack r07 is offline.');
-  await expect(page.locator('.lede')).toContainText(/Cause All 25 nodes have been down since \d\d:\d\d:\d\d/);
+  // After midnight, the time has a day in front of it.
+  await expect(page.locator('.lede')).toContainText(
+    /Cause All 25 nodes have been down since .{0,10}\d\d:\d\d:\d\d/,
+  );
   await expect(page.locator('.lede')).toContainText(
     /The other 11 racks in edge are healthy\..*These nodes work independently; there is no quorum\./,
   );

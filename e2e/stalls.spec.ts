@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import type { NodesDto } from '#lib/status/schema.ts';
+import type { NodeDto, NodesDto } from '#lib/status/schema.ts';
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { Served } from '#lib/engine/testdata/servers.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
@@ -44,7 +44,6 @@ test.afterAll(async () => {
 const upNodes = async () => (await product.get<NodesDto>('/api/nodes?limit=1')).counts.up;
 const eventsSince = async (from: string) =>
   (await product.get<EventsDto>(`/api/events?limit=1000&from=${from}`)).events;
-const settle = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Waits for the event that records a stall, of a thread or of the whole process. */
 const recorded = async (from: string, kind: string, thread?: string): Promise<void> => {
@@ -55,12 +54,22 @@ const recorded = async (from: string, kind: string, thread?: string): Promise<vo
   );
   expect(Number(event.title.params.stallMs)).toBeGreaterThan(STALL_MS * 0.8);
 };
-/** Nodes would be reported as down within a second after the stall. */
+/** Once a node has answered again, the stall can no longer make it down. */
 const nobodyIsDown = async (from: string): Promise<void> => {
-  await settle(3000);
+  const { at, nodes } = await product.get<NodesDto>('/api/nodes?limit=100');
+  expect(nodes).toHaveLength(PLAIN + MEMBERS.length);
+  for (const { id } of nodes)
+    await eventually(`${id} has answered again`, async () => {
+      const { lastProbe, state } = await product.get<NodeDto>(`/api/nodes/${encodeURIComponent(id)}`);
+      return state === 'up' && lastProbe?.outcome === 'ok' && lastProbe.at > at;
+    });
+  await eventually('all that has happened so far is stored', async () => {
+    const now = await product.get<NodesDto>('/api/nodes?limit=1');
+    const stored = await product.get<NodesDto>(`/api/nodes?limit=1&at=${now.at}`);
+    return stored.counts.up === nodes.length;
+  });
   const events = await eventsSince(from);
   expect(events.flatMap(({ kind, title }) => (kind === 'node.down' ? title.text : []))).toEqual([]);
-  expect(await upNodes()).toBe(PLAIN + MEMBERS.length);
 };
 
 test(`a busy loop of ${STALL_MS} ms in the main and in the data thread, ${ROUNDS} times: no node is down, each stall is an event`, async () => {
@@ -78,6 +87,7 @@ test(`a busy loop of ${STALL_MS} ms in the main and in the data thread, ${ROUNDS
 test(`the whole process stopped, ${ROUNDS} times: an open page says so, stops its clock and recovers; no node is down, and the suspension is an event`, async ({
   page,
 }) => {
+  await page.clock.install();
   await openPage(page, product.url);
   const headline = page.locator('.verdict').first();
   const clock = page.getByTestId('time-field').locator('.instant');
@@ -93,7 +103,7 @@ test(`the whole process stopped, ${ROUNDS} times: an open page says so, stops it
       await expect(headline).toContainText(/^Last known: .* are healthy/);
       await expect(clock).toContainText('Last known');
       const stoppedAt = await clock.textContent();
-      await settle(1500);
+      await page.clock.runFor(1500);
       expect(await clock.textContent()).toBe(stoppedAt);
       expect((await headline.boundingBox())?.y, 'nothing moves').toBe(top);
     } finally {

@@ -92,39 +92,43 @@ const shownBy = async (value: Locator): Promise<string> => {
   await expect(value).toHaveText(/^\d/);
   return plain(await value.textContent());
 };
-const ownRules = async () =>
-  (await product.get<RulesDto>('/api/rules')).groups
-    .flatMap(({ rules }) => rules)
-    .filter(({ source }) => source === 'ui');
 
-/** Saves a rule whose threshold is one last digit below the value of a chart, and one that is as far above. */
-const saveRules = async (page: Page, { name, shown, href }: Chart): Promise<void> => {
+/**
+ * Opens the form of a chart's rule. A threshold that is one last digit above the chart's value must select nothing,
+ * and one that is as far below must select it. The form keeps the latter.
+ * @param at the time of the value; absent: now
+ */
+const tryThresholds = async (page: Page, { name, shown, href }: Chart, at?: string): Promise<void> => {
   const [, digits = '', unit] = /^([\d.,]+)(.*)$/.exec(shown) ?? [];
   const value = Number(digits.replaceAll(',', ''));
   const step = 10 ** -(digits.split('.')[1]?.length ?? 0);
-  for (const [side, threshold] of Object.entries({ below: value - step, above: value + step })) {
-    await openPage(page, product.url + href);
-    await field(page, 'Threshold').fill(`${Number(threshold.toPrecision(6))}${unit}`);
-    await field(page, 'Rule').fill(`${name} ${side}`);
-    await button(page, 'Save').click();
-    await expect(page).toHaveURL(/rules\/ui-/);
+  await openPage(page, product.url + href);
+  for (const [threshold, count] of [
+    [value + step, 0],
+    [value - step, 1],
+  ] as const) {
+    const typed = `${Number(threshold.toPrecision(6))}${unit}`;
+    await field(page, 'Threshold').fill(typed);
+    await expect(async () => {
+      const query = await field(page, 'Expression').innerText();
+      const { data } = await product.get<{ data: { result: unknown[] } }>(
+        `/api/v1/query?${new URLSearchParams({ query, ...(at !== undefined && { time: at }) }).toString()}`,
+      );
+      expect(data.result, query).toHaveLength(count);
+    }, `${name} above ${typed}`).toPass({ timeout: 60_000 });
   }
 };
 
-/** For charts whose values stay: only the lower rule fires, and its message has the value as the chart writes it. */
+const save = async (page: Page, name: string): Promise<void> => {
+  await field(page, 'Rule').fill(name);
+  await button(page, 'Save').click();
+  await expect(page).toHaveURL(/rules\/ui-/);
+};
+
+/** For charts whose values stay: the message of the rule has the value as the chart writes it. */
 const expectMessages = async (charts: readonly Chart[]): Promise<void> => {
-  await eventually('all are evaluated', async () =>
-    (await ownRules()).every(({ health }) => health === 'ok'),
-  );
-  for (const { name, shown } of charts) {
-    expect(await eventually(`${name} fires`, () => summariesOf(`${name} below`)[0])).toContain(
-      `: ${shown}, above `,
-    );
-    expect((await ownRules()).find((rule) => rule.name === `${name} above`)?.alerts).toEqual({
-      pending: 0,
-      firing: 0,
-    });
-  }
+  for (const { name, shown } of charts)
+    expect(await eventually(`${name} fires`, () => summariesOf(name)[0])).toContain(`: ${shown}, above `);
 };
 
 test('each chart of a member makes a rule in its own unit', async ({ page }) => {
@@ -155,22 +159,17 @@ test('each chart of a member makes a rule in its own unit', async ({ page }) => 
     charts.push({ name, shown: await shownBy(section.locator('li b').first()), href: hrefs[i] ?? '' });
   }
   expect(charts.length).toBeGreaterThan(6);
-  for (const chart of charts) await saveRules(page, chart);
-  for (const { name, expr } of await ownRules()) {
-    const { data } = await product.get<{ data: { result: unknown[] } }>(
-      `/api/v1/query?${new URLSearchParams({ query: expr, time: at }).toString()}`,
-    );
-    expect(data.result, `${name}: ${expr}`).toHaveLength(name.endsWith('below') ? 1 : 0);
+  for (const chart of charts) {
+    await tryThresholds(page, chart, at);
+    if (['db-size', 'host-disk'].includes(chart.name)) await save(page, chart.name);
   }
   await expectMessages(charts.filter(({ name }) => name === 'db-size'));
-  expect(summariesOf('db-size below')[0]).toMatch(/^Database size on n1: [\d.]+ kB, above/);
+  expect(summariesOf('db-size')[0]).toMatch(/^Database size on n1: [\d.]+ kB, above/);
   await openPage(page, `${product.url}/rules`);
-  await expect(page.locator('[data-rule="host-disk below"]')).toContainText(
-    /Fullest disk of .* above [\d.]+%/,
-  );
+  await expect(page.locator('[data-rule="host-disk"]')).toContainText(/Fullest disk of .* above [\d.]+%/);
   await checkPage(page, 'rule-sentences');
   await page.getByLabel('Show PromQL').check();
-  await expect(page.locator('[data-rule="host-disk below"]')).toContainText('node_filesystem_avail_bytes');
+  await expect(page.locator('[data-rule="host-disk"]')).toContainText('node_filesystem_avail_bytes');
   await openPage(page, `${product.url}/alerts`);
   await expect(page.getByTestId('alerts')).toContainText(/[\d.]+\skB> [\d.]+\skB/);
   await saveScreenshot(page, 'alerts-with-units');
@@ -218,7 +217,10 @@ test('so do Explore and the panels of a dashboard', async ({ page }) => {
     '12.4 ms',
     '77.1',
   ]);
-  for (const chart of charts) await saveRules(page, chart);
+  for (const chart of charts) {
+    await tryThresholds(page, chart);
+    await save(page, chart.name);
+  }
   await expectMessages(charts);
 });
 

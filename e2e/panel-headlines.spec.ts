@@ -59,7 +59,7 @@ const compare = async (page: Page, says: RegExp): Promise<void> => {
   const embed = await page.context().newPage();
   await embed.setViewportSize({ width: 900, height: 420 });
   for (const [panel, options, path] of PAGES) {
-    await openPage(page, sample.url + path);
+    if (page.url() !== sample.url + path) await openPage(page, sample.url + path);
     await embed.goto(`${sample.url}/embed/${panel}?${options}&refresh=5s`);
     // Both are live, so they are compared once they have caught up with each other.
     await expect(async () => {

@@ -11,14 +11,16 @@ const SLOW = { grepInvert: [QUICK, CI], workers: 1 };
 /** These install or build the package, which would starve a test beside them. */
 const BUILDS = ['package.spec.ts', 'sub-path.spec.ts'];
 
-/** These mostly wait for timeouts or restarts, so they can run beside the others. */
+/** These mostly wait for timeouts or restarts, so two of them can run at once. */
 const WAITING = [
-  'chart-alerts',
   'checks',
-  'damaged-files',
   'durability',
+  'full-disk',
+  'kinds',
+  'moving-over',
   'observers',
   'prometheus-setup',
+  'proxy-login',
   'rule-builder',
   'service',
   'silent-routes',
@@ -36,7 +38,7 @@ export default defineConfig({
   projects: [
     { name: 'quick', grep: QUICK, workers: 1 },
     { name: 'ci', grep: CI, grepInvert: QUICK, workers: 1 },
-    { name: 'waiting', testMatch: WAITING, ...SLOW },
+    { name: 'waiting', testMatch: WAITING, ...SLOW, workers: 2 },
     { name: 'rest', testIgnore: [...WAITING, ...BUILDS], ...SLOW },
     { name: 'builds', testMatch: BUILDS, ...SLOW },
   ],

@@ -27,6 +27,9 @@ const NODE_TEST = [
 /** These tests often wait for other programs, so more of them run than there are cores. */
 const ISOLATED_TEST = [...NODE_TEST, `--test-concurrency=${CORES + 1}`];
 
+/** For tests that wait in real time. Others may move a fake clock with each check, so they keep short pauses. */
+const LONGER_PAUSES = { QUORATE_LONGEST_PAUSE_MS: '250' };
+
 export const TEST_FILES: readonly string[] = globSync([
   '{bench,bin,demo,lib,lint}/**/*.test.ts',
   'e2e/*.spec.ts',
@@ -81,18 +84,18 @@ const testStages = (files: readonly string[]): Record<'unit' | 'quick' | 'ci' | 
     const own = byKind[kind];
     return own === undefined ? [] : [{ name, run: () => run(name, own) }];
   };
-  /** @param projects of `playwright.config.ts` */
-  const inBrowser = (projects: readonly string[], isSlow = false): Stage[] =>
-    stage(`browser tests (${projects.join(', ')})`, 'browser', async (name, own) => {
+  /** @param project of `playwright.config.ts` */
+  const inBrowser = (project: string, isSlow = false): Stage[] =>
+    stage(`browser tests (${project})`, 'browser', async (name, own) => {
       if (!provideBrowser()) return record('skipped', `${name}: Chromium couldn’t be installed`);
       const options = [
         '--reporter=list,./bin/verify/playwright-reporter.ts',
-        `--output=test-results/${projects[0]}`, // each run empties its folder
+        `--output=test-results/${project}`, // each run empties its folder
         ...(isSlow ? [] : [`--max-failures=${MAX_BROWSER_FAILURES}`]),
-        ...projects.map((project) => `--project=${project}`),
+        `--project=${project}`,
         ...(files === TEST_FILES ? [] : ['--pass-with-no-tests', ...own]),
       ];
-      return step(name, ['playwright', 'test', ...options], { isSlow });
+      return step(name, ['playwright', 'test', ...options], { isSlow, env: LONGER_PAUSES });
     });
   return {
     // Starting a process takes longer than most of these tests, so each core gets one for its share.
@@ -103,18 +106,19 @@ const testStages = (files: readonly string[]): Record<'unit' | 'quick' | 'ci' | 
           .map((share) => step(name, [...NODE_TEST, '--test-isolation=none', ...share])),
       ),
     ),
-    quick: inBrowser(['quick']),
+    quick: inBrowser('quick'),
     ci: [
       ...stage('engine tests', 'engine', (name, own) =>
         step(name, [...ISOLATED_TEST, ...own], { env: { QUORATE_BUNDLED_THREADS: '1' } }),
       ),
-      ...inBrowser(['ci']),
+      ...inBrowser('ci'),
     ],
     // These take an hour, so one run should show all their failures.
     rest: [
-      ...stage('real tests', 'real', (name, own) => step(name, [...ISOLATED_TEST, ...own], { isSlow: true })),
-      ...inBrowser(['rest', 'waiting'], true),
-      ...inBrowser(['builds'], true),
+      ...stage('real tests', 'real', (name, own) =>
+        step(name, [...ISOLATED_TEST, ...own], { isSlow: true, env: LONGER_PAUSES }),
+      ),
+      ...['rest', 'waiting', 'builds'].flatMap((project) => inBrowser(project, true)),
     ].map((each) => ({ ...each, continuesOnFailure: true })),
   };
 };

@@ -189,3 +189,20 @@ isFound(
   { ...silentNode(9000, TIMEOUT), accepts: true },
   'frozen n3',
 );
+
+test('what a node went through in an earlier silence doesn’t change the cause of the next one', () => {
+  const now = {
+    killed: { ...silentNode(9000, REFUSED), hostAnswers: true },
+    frozen: { ...silentNode(9000, TIMEOUT), hostAnswers: true, accepts: true },
+    lost: { ...silentNode(9000, TIMEOUT), hostAnswers: false, accepts: false },
+  };
+  const earlier = {
+    frozen: { workedWhileSilent: false },
+    restarted: { restartsAgoMs: [30_000] },
+  };
+  const causesOf = (n3: Partial<NodeSnapshot>) =>
+    diagnose([], [healthy({ n3 })], 100_000).diagnosis.map(({ cause, alike }) => [keyOf(cause), ...alike]);
+  for (const [fault, node] of Object.entries(now))
+    for (const [past, traces] of Object.entries(earlier))
+      assert.deepEqual(causesOf({ ...node, ...traces }), causesOf(node), `${past}, then ${fault}`);
+});

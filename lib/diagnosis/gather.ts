@@ -2,7 +2,7 @@ import { SKEW_MS } from '#lib/detection/nodes/clocks.ts';
 import { LOG_SYMPTOMS } from '#lib/model/clusters/symptom.ts';
 
 import type { Scope } from './cause.ts';
-import { atom, isNormal } from './evidence.ts';
+import { atom } from './evidence.ts';
 import type { Atom } from './evidence.ts';
 import { medianOf, medianRttOf, outliersOf } from './outliers.ts';
 import { summaryOf } from './probe-summary.ts';
@@ -96,7 +96,11 @@ const measuresOf = ({ id, measures, probes }: NodeSnapshot): Atom[] => {
   ];
 };
 
-/** While a node is silent, the absence of earlier changes says nothing about its current state. */
+/** A single restart or pause was the end of an earlier silence, and says nothing about the current one. */
+const isOfThisSilence = ({ kind, value }: Atom): boolean =>
+  (kind === 'start' && value === 'many') || (kind === 'boot' && value === 'changed');
+
+/** What has happened to a node's process and machine lately. */
 const historyOf = ({ id, restartsAgoMs, isRebooted, workedWhileSilent, isReporting }: NodeSnapshot): Atom[] =>
   [
     ...known(restartsAgoMs, (ages) => {
@@ -105,7 +109,7 @@ const historyOf = ({ id, restartsAgoMs, isRebooted, workedWhileSilent, isReporti
     }),
     ...known(isRebooted, (is) => atom('boot', is ? 'changed' : 'same', id, id)),
     ...known(workedWhileSilent, (did) => atom('work', did ? 'advanced' : 'frozen', id, id)),
-  ].filter((each) => isReporting || !isNormal(each));
+  ].filter((each) => isReporting || isOfThisSilence(each));
 
 /**
  * What members report about each other. That they still hear a node that we don't counts only once they can have

@@ -39,7 +39,8 @@ const observedNode = (
   const { id, host, labels, liveness } = runtime.plan;
   // A wrong answer is no heartbeat, but no silence either.
   const answers = isWrongAnswer(runtime.last()?.outcome);
-  const isSilent = !answers && heardBeforeSilence(runtime, at) !== null;
+  const silentSince = answers ? null : heardBeforeSilence(runtime, at);
+  const isSilent = silentSince !== null;
   const machine = machineOf(host, at);
   return {
     id,
@@ -53,7 +54,7 @@ const observedNode = (
     silentMs: decision.failure === undefined ? runtime.silenceMs(at) : runtime.unheardMs(at),
     accepts: runtime.last()?.accepted ?? null,
     hostAnswers: answers || hostAnswers(runtime.plan, neighbours, at),
-    isRebooted: vitals.isRebooted(at),
+    isRebooted: vitals.isRebooted(at, silentSince),
     workedWhileSilent: vitals.workedWhileSilent(at),
     incarnation: runtime.incarnation().id,
     isMaintained: isMaintained(decision),

@@ -44,7 +44,7 @@ export interface NodeSnapshot extends ScopeNode {
   readonly isReporting: boolean;
   /** Time since each restart of its process in the last ten minutes; null if it doesn't identify its process. */
   readonly restartsAgoMs: readonly Ms[] | null;
-  /** Whether its machine rebooted in the last ten minutes. */
+  /** Whether its machine rebooted in the last ten minutes; while it is silent, since its last heartbeat. */
   readonly isRebooted: boolean | null;
   /** Whether its process kept working during its last silence, if that ended in the last ten minutes. */
   readonly workedWhileSilent: boolean | null;

@@ -25,13 +25,15 @@ test('a machine has rebooted if it booted after its node was first heard, and th
   const readings = createMachineReadings({ onHost: (host) => (host === 'h1' ? [node] : []) });
   const isRebootedAt = (at: number, uptimeMs: number | null): boolean | null => {
     readings.take([readingOf('h1', uptimeMs)], at);
-    return node.vitals.isRebooted(at);
+    return node.vitals.isRebooted(at, null);
   };
   assert.equal(isRebootedAt(1000, 9_000_000), null, 'it was not heard yet');
   node.vitals.heard(2000, null);
   assert.equal(isRebootedAt(5000, 9_004_000), false);
   assert.equal(isRebootedAt(100_000, 30_000), true);
   assert.equal(isRebootedAt(110_000, null), true, 'what is unknown changes nothing');
+  assert.equal(node.vitals.isRebooted(110_000, 60_000), true, 'during this silence');
+  assert.equal(node.vitals.isRebooted(110_000, 100_000), false, 'before this silence');
   assert.equal(isRebootedAt(669_999, 599_999), true);
   assert.equal(isRebootedAt(670_000, 600_000), false);
 });

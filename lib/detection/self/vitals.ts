@@ -38,12 +38,15 @@ export class Vitals {
     this.#bootedAt = at;
   }
 
-  /** Whether its machine rebooted in the last ten minutes, after the node was first heard. */
-  isRebooted(at: Ms): boolean | null {
+  /**
+   * Whether its machine rebooted in the last ten minutes, after the node was first heard.
+   * @param silentSince leaves out a reboot before the current silence; null: the node isn't silent
+   */
+  isRebooted(at: Ms, silentSince: Ms | null): boolean | null {
     const [bootedAt, firstHeardAt] = [this.#bootedAt, this.#firstHeardAt];
     return bootedAt === null || firstHeardAt === null
       ? null
-      : bootedAt > firstHeardAt && at - bootedAt < NEWS_MS;
+      : bootedAt > (silentSince ?? firstHeardAt) && at - bootedAt < NEWS_MS;
   }
 
   /** Why its disk rejects writes, from its last report. */

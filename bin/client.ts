@@ -6,13 +6,13 @@ import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 
+const said = z.object({ text: z.string() });
 const status = z.object({
   ready: z.boolean(),
   version: z.string(),
-  monitor: z.object({ name: z.string(), degraded: z.boolean() }),
+  monitor: z.object({ name: z.string(), degraded: z.boolean(), reasons: z.array(said) }),
   config: z.object({ file: z.string().nullable(), error: z.object({ text: z.string() }).nullable() }),
 });
-const said = z.object({ text: z.string() });
 const summary = z.object({ title: said, impact: z.array(said), cause: z.array(said), next: said.nullable() });
 const clusters = z.object({
   clusters: z.array(
@@ -129,6 +129,7 @@ const showStatus = async (url: string): Promise<number> => {
   console.log(
     `quorate ${now.version} on ${now.monitor.name}: ${now.ready ? 'ready' : 'not ready'}${now.monitor.degraded ? ', degraded' : ''}`,
   );
+  for (const { text } of now.monitor.reasons) console.log(`  ${text}`);
   if (now.config.error !== null) console.log(now.config.error.text);
   for (const { name, verdict } of shown.clusters) {
     const { title = verdict.sentence, impact = [], cause = [], next = null } = verdict.summary ?? {};

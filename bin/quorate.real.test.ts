@@ -10,7 +10,8 @@ import { eventually } from '#bench/harness/wait.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 import type { StatusDto } from '#lib/status/schema.ts';
 
-const CONFIG = `scrape_configs:
+const CONFIG = `rule_files: ['*.rules.yml']
+scrape_configs:
   - { job_name: kept, static_configs: [{ targets: ['127.0.0.1:1'] }] }
   - { job_name: moved, static_configs: [{ targets: ['127.0.0.1:2'] }] }
   - { job_name: labelled, static_configs: [{ targets: ['127.0.0.1:3'] }] }
@@ -65,6 +66,17 @@ test('a second process on the same data folder exits with a message that names t
   const { status, said } = run('serve', '--listen', '127.0.0.1:0', '--data', product.dataDir);
   assert.equal(status, 1);
   assert.match(said, new RegExp(`is in use by process ${product.process.pid}\\b`));
+});
+
+test('status says why Quorate is degraded', async () => {
+  writeFileSync(path.join(product.dataDir, 'own.rules.yml'), 'groups: [');
+  const { monitor } = await eventually('the file is rejected', async () => {
+    const status = await product.get<StatusDto>('/api/status');
+    return status.troubles.length > 0 && status;
+  });
+  const { said } = run('status', '--url', product.url);
+  assert.match(said, /^quorate .*: ready, degraded$/m);
+  assert.ok(said.includes(`\n  ${monitor.reasons.at(-1)?.text}\n`), said);
 });
 
 /** User and system time that a process has used so far, in ticks of 10 ms (proc(5)). */

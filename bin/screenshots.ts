@@ -1,4 +1,4 @@
-// Takes the pictures of the manual from the sample cluster, in about three minutes. Run it on an idle machine.
+// Takes the pictures of the manual from the sample cluster, in about four minutes. Run it on an idle machine.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -51,6 +51,7 @@ const inject = async (...faults: object[]): Promise<void> => {
 };
 
 await eventually('the sample runs', () => product.get('/api/clusters/kv'));
+await sleep(2 * PERIOD_MS); // the detector learns only from a calm cluster
 const [frozen = ''] = await calm();
 await inject({ kind: 'stop', node: frozen });
 await shoot('node-light', `/nodes/${frozen}`);
@@ -75,7 +76,7 @@ await shoot('overview-light', '/');
 await shoot('consensus-light', '/clusters/kv');
 await shoot(
   'explore-dark',
-  `/explore?range=5m&expr=${encodeURIComponent('rate(service_requests_total[1m])')}`,
+  `/explore?range=5m&expr=${encodeURIComponent('sum by (node, target, outcome) (rate(service_requests_total[1m]))')}`,
 );
 await shoot('alerts-light', '/alerts');
 await shoot('embed-light', '/alerts', async () => {

@@ -54,7 +54,13 @@ test('any other change is news, once', () => {
 test('a member is news for as long as it is behind, slow or waiting to commit', () => {
   assert.equal(after([{ appliedIndex: 105 }, { appliedIndex: 106 }]), 'news,news');
   assert.equal(after([{ appliedIndex: 6000 }], 5000), 'news');
-  for (const change of [{ syncMs: 300 }, { pending: 1 }, { lastIndex: 101 }])
-    assert.equal(after([change, change], 0), 'news,news', JSON.stringify(change));
+  assert.equal(after([{ syncMs: 300 }, { syncMs: 300 }], 0), 'news,news');
+  for (const change of [{ pending: 1 }, { lastIndex: 101 }])
+    assert.equal(after([change, change, change], 0), 'pause,news,news', JSON.stringify(change));
   assert.equal(after([calm(5), calm(6)], 0), 'news,routine', 'a restored log');
+});
+
+test('writes that are seen halfway, and are committed by the next reading, are no news', () => {
+  const writes = [101, 102, 103].flatMap((index) => [{ ...calm(index - 1), lastIndex: index }, calm(index)]);
+  assert.equal(after(writes, 0), 'pause,routine,pause,routine,pause,routine');
 });

@@ -54,9 +54,12 @@ const saysTheSame = (
 
 const indexOf = (value: FieldValue | undefined): number => Number(value ?? Number.NaN);
 
+const hasUncommitted = ({ commitIndex, lastIndex, pending }: Fields): boolean =>
+  Number(pending) > 0 || indexOf(lastIndex) > indexOf(commitIndex);
+
 /** Whether a member has entries to commit, and hasn't committed any since its last reading. */
-const isWaiting = (before: Fields, { commitIndex, lastIndex, pending }: Fields): boolean =>
-  commitIndex === before.commitIndex && (Number(pending) > 0 || indexOf(lastIndex) > indexOf(commitIndex));
+const isWaiting = (before: Fields, now: Fields): boolean =>
+  now.commitIndex === before.commitIndex && hasUncommitted(now);
 
 /** What a reading means for the verdict on its cluster. A `pause` of the log is only worth noting the time of. */
 export type Novelty = 'routine' | 'pause' | 'news';
@@ -86,8 +89,9 @@ export const createNovelty = (): ((
     if (before?.error !== error || hasShrunk || !saysTheSame(before.fields, fields)) return 'news';
     const applied = indexOf(fields.appliedIndex ?? fields.commitIndex);
     const isBehind = applied < before.committed || committed - applied > LAG_LIMIT;
-    if (isBehind || isSlow(fields) || isWaiting(before.fields, fields) || !Number.isSafeInteger(committed))
-      return 'news';
+    if (isBehind || isSlow(fields) || !Number.isSafeInteger(committed)) return 'news';
+    // A client that writes in step with our probes is seen halfway each time, and would keep the fast pace for good.
+    if (isWaiting(before.fields, fields)) return hasUncommitted(before.fields) ? 'news' : 'pause';
     if (Number.isNaN(index) || observedAt - grewAt < PAUSE_MS) return 'routine';
     grewAt = Infinity;
     return 'pause';

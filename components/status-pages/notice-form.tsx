@@ -6,7 +6,7 @@ import { LocalTimeInput } from '#components/marks/local-time-input.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
-import { publicName } from '#lib/model/clusters/public-name.ts';
+import { withPublicNames } from '#lib/model/clusters/public-name.ts';
 import { INCIDENT_STATES, MAINTENANCE_STATES } from '#lib/status-pages/api/schema.ts';
 import type { Notice, StatusPage, UpdateDraft } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -126,7 +126,7 @@ export const NoticeForm = ({
       <PublicText label={t('dashboards.panel-title')} value={title} onChange={setTitle} />
       <fieldset className="flex flex-wrap gap-x-4 gap-y-1">
         <legend className="note">{t('status.affects')}</legend>
-        {page.components.map(({ cluster, ...component }) => (
+        {withPublicNames(page.components, titles).map(({ cluster, name }) => (
           <label key={cluster} className="flex min-h-6 items-center gap-2 wrap-anywhere">
             <input
               type="checkbox"
@@ -137,7 +137,7 @@ export const NoticeForm = ({
                 )
               }
             />
-            {publicName({ cluster, ...component }, titles)}
+            {name}
           </label>
         ))}
       </fieldset>

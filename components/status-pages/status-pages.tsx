@@ -12,7 +12,7 @@ import { useBaseUrl } from '#components/shell/use-base-url.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { withBasePath } from '#lib/model/base-path.ts';
-import { publicName } from '#lib/model/clusters/public-name.ts';
+import { withPublicNames } from '#lib/model/clusters/public-name.ts';
 import type { Notice, StatusPage } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
@@ -88,10 +88,10 @@ const PageSection = ({ page, notices }: { page: StatusPage; notices: readonly No
         )}
       </div>
       <ul>
-        {components.map(({ cluster, ...component }) => (
+        {withPublicNames(components, naming.titles).map(({ cluster, name, group }) => (
           <li key={cluster}>
-            {component.group && <span className="text-ink-2">{component.group} ▸ </span>}
-            {publicName({ cluster, ...component }, naming.titles)} <span className="note">{cluster}</span>{' '}
+            {group && <span className="text-ink-2">{group} ▸ </span>}
+            {name} <span className="note">{cluster}</span>{' '}
             {!clusters.some((each) => each.id === cluster) && (
               <span className="text-suspect-ink">{t('incidents.state.unmonitored')}</span>
             )}

@@ -3,7 +3,7 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 
 import { within } from '#lib/http/prompt.ts';
-import { publicName } from '#lib/model/clusters/public-name.ts';
+import { withPublicNames } from '#lib/model/clusters/public-name.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { componentState } from '#lib/status-pages/component-state.ts';
 import { readClusters, readStatus } from '#lib/status/read.ts';
@@ -60,10 +60,7 @@ const orElse = <T>(read: Promise<T>, fallback: T): Promise<T> =>
 export const readPublicStatus = async (page: StatusPage): Promise<PublicStatus> => {
   const states = await orElse(readStates(page), new Map());
   const history = await orElse(readHistory(page, states), { to: 0, lanes: [] });
-  const components = page.components.map((each) => ({
-    ...each,
-    name: publicName(each, live().naming().titles),
-  }));
+  const components = withPublicNames(page.components, live().naming().titles);
   return publicStatus({ ...page, components }, live().statusPages.notices(), {
     at: Date.now(),
     states,

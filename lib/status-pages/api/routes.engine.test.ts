@@ -166,6 +166,22 @@ test('each entry of the feed has a UUID of its own, which outlasts a new name', 
   await root(`DELETE /api/status-pages/${other.id}`, { version: 2 });
 });
 
+test('components with the same title can be told apart', async () => {
+  const ids = ['billing', 'orders'];
+  const components = ids.map((cluster) => ({ cluster, name: cluster }));
+  const twins = await succeed(root, PageSchema, 'POST /api/status-pages', {
+    body: { ...draft, slug: 'twins', components },
+  });
+  for (const each of ids)
+    await root('PUT /api/titles', { body: { kind: 'cluster', id: each, title: 'Database' } });
+  const status = await succeed(send, PublicStatusSchema, 'GET /status/twins/data');
+  assert.deepEqual(
+    status.components.map(({ name }) => name),
+    ['Database', 'Database (2)'],
+  );
+  await root(`DELETE /api/status-pages/${twins.id}`, { version: 1 });
+});
+
 test('what can’t be read is unknown, without its error, and updates still appear at once', async (t) => {
   const engine = live();
   t.after(() => setEngine(engine));

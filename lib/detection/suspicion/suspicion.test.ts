@@ -51,6 +51,12 @@ test('the explanation names how many heartbeats of the class were this late', ()
   assert.match(explained(suspicion, 3000)[1] ?? '', /3 秒.*1,999.*4/);
 });
 
+test('before any interval is known, the explanation says so instead of counting none', () => {
+  const [en = '', zh = ''] = explained(make(), 3000);
+  assert.match(en, /^No heartbeat for 3 s\. Quorate hasn’t learned the usual intervals of edge yet/);
+  assert.match(zh, /尚未学习到 edge/);
+});
+
 test('the limit follows from the budget, and says so while there are too few heartbeats to support it', () => {
   const suspicion = make();
   suspicion.detector.learn(1000);

@@ -7,6 +7,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { clientOver } from '#lib/runtime/network/http-clients.ts';
+import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
 import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 
 import { classify, messageOf } from './probe-result.ts';
@@ -67,6 +68,16 @@ export const failureOf = (
     error: messageOf(cause),
   };
 };
+
+/**
+ * The result of a read that the server has refused, which still shows that it takes connections.
+ * @param isOwnLogin whether the login was given for this port, so that its refusal is worth a warning
+ */
+export const refusedRead = ({ kind, error }: Refusal, isOwnLogin: boolean): Partial<ClientResult> => ({
+  did: 'connect',
+  error,
+  ...(isOwnLogin && kind === 'login' && { isLoginRefused: true }),
+});
 
 const KEEP_ALIVE_MS: Ms = 1000;
 

@@ -1,5 +1,4 @@
-import type { ClientResult } from '#lib/model/targets/client-check.ts';
-import { LoginRefused } from '#lib/probes/client-attempt.ts';
+import { LoginRefused, refusedRead } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
 import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
 
@@ -10,7 +9,7 @@ const READ = 'the read check';
 /**
  * A read for a port that gets no heartbeats. The server logs each denial, so a denied read is repeated ever more rarely.
  * @param connectOnly shows in between, without a login, that the port takes connections
- * @param isOwnLogin whether the login was given for this port, so that its refusal is worth a warning
+ * @param isOwnLogin see `refusedRead`
  */
 export const readOrConnect =
   (read: ClientRequest, connectOnly: ClientRequest, isOwnLogin: boolean): ClientRequest =>
@@ -18,12 +17,7 @@ export const readOrConnect =
     const { target, clock, connector } = attempt;
     const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
     const standing = attempts.standing(READ, clock.mono());
-    const resultOf = ({ kind, error }: Refusal): Partial<ClientResult> => ({
-      did: 'connect',
-      error,
-      ...(isOwnLogin && kind === 'login' && { isLoginRefused: true }),
-    });
-    if (standing !== null) return { ...(await connectOnly(attempt)), ...resultOf(standing) };
+    if (standing !== null) return { ...(await connectOnly(attempt)), ...refusedRead(standing, isOwnLogin) };
     try {
       return await read(attempt);
     } catch (cause) {
@@ -33,6 +27,6 @@ export const readOrConnect =
         error: cause.message,
       };
       attempts.refused(READ, refusal, clock.mono());
-      return resultOf(refusal);
+      return refusedRead(refusal, isOwnLogin);
     }
   };

@@ -2,7 +2,7 @@ import { DatabaseError } from 'pg';
 
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
-import { ClientError, connect, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
+import { ClientError, connect, failureOf, LoginRefused, refusedRead } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
@@ -25,12 +25,6 @@ const readRecovery = (attempt: Attempt): Promise<Partial<ClientResult>> =>
     return { isWritable: rows[0]?.standby === false, durationMs: attempt.clock.mono() - began };
   });
 
-const resultOf = ({ kind, error }: Refusal): Partial<ClientResult> => ({
-  did: 'connect',
-  error,
-  ...(kind === 'login' && { isLoginRefused: true }),
-});
-
 /** A server that turns down our login still shows that it takes new clients. */
 const read: ClientRequest = async (attempt) => {
   const { target, clock, connector, signal } = attempt;
@@ -38,7 +32,7 @@ const read: ClientRequest = async (attempt) => {
   const standing = attempts.standing(READ, clock.mono());
   if (standing !== null) {
     await connect(attempt);
-    return resultOf(standing);
+    return refusedRead(standing, true);
   }
   try {
     const result = await readRecovery(attempt);
@@ -53,7 +47,7 @@ const read: ClientRequest = async (attempt) => {
       // reported as an outage, which must end with its renewal.
       if (!(cause instanceof NoPassword) && faultIn(error) !== 'certificate-expired')
         attempts.refused(READ, refusal, clock.mono());
-      return resultOf(refusal);
+      return refusedRead(refusal, true);
     }
     if (cause instanceof DatabaseError && TAKES_NO_CLIENTS.includes(cause.code ?? ''))
       return { outcome: 'unreachable', isTurnedAway: true, error };

@@ -29,6 +29,20 @@ export const GOOD_CONDITIONS: Conditions = {
 /** Decides at random whether a message is lost. */
 export const isLost = ({ lossPercent }: Conditions): boolean => Math.random() * 100 < lossPercent;
 
+const RESEND_MS = 200;
+
+/**
+ * Holds a request of the monitor while its link is cut. TCP delivers it once the link is back, and the monitor relies on that.
+ * @returns false if the monitor has given up meanwhile
+ */
+export const arrivesFromMonitor = async (
+  current: () => Conditions,
+  response: ServerResponse,
+): Promise<boolean> => {
+  while (!response.destroyed && current().cuts.some(({ peer }) => peer === 'monitor')) await sleep(RESEND_MS);
+  return !response.destroyed;
+};
+
 /** Delays the response, and sets its Date header from the process's skewed clock. */
 export const begin = async (
   { delayMs, clockAheadMs }: Conditions,

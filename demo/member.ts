@@ -7,7 +7,7 @@ import path from 'node:path';
 
 import { z } from 'zod';
 
-import { begin, conditionsBody, GOOD_CONDITIONS, isLost } from '#demo/conditions.ts';
+import { arrivesFromMonitor, begin, conditionsBody, GOOD_CONDITIONS, isLost } from '#demo/conditions.ts';
 import { openJournal } from '#demo/journal.ts';
 import type { Effects, Json, Machine } from '#demo/machine.ts';
 import { createMemberMetrics } from '#demo/member-metrics.ts';
@@ -234,11 +234,8 @@ const serve = async (request: IncomingMessage, response: ServerResponse): Promis
     if (request.method === 'PUT') return onWrite(key, request, response);
     return onRead(key, request, response);
   }
-  if (
-    String(request.headers['user-agent'] ?? '').includes('Quorate') &&
-    conditions.cuts.some((cut) => cut.peer === 'monitor')
-  )
-    return; // no response: the request or the response is lost
+  const isMonitor = String(request.headers['user-agent'] ?? '').includes('Quorate');
+  if (isMonitor && !(await arrivesFromMonitor(() => conditions, response))) return;
   if (at === '/heartbeat') return json(response, 200, heartbeatOf(life, (beats += 1)));
   if (at === '/health') return json(response, 200, { status: 'ok', node: identity.id });
   if (at === '/status')

@@ -6,7 +6,7 @@ import { Counter, Histogram, Registry } from 'prom-client';
 import type { OpenMetricsContentType } from 'prom-client';
 import { z } from 'zod';
 
-import { begin, conditionsBody, GOOD_CONDITIONS, isLost } from '#demo/conditions.ts';
+import { arrivesFromMonitor, begin, conditionsBody, GOOD_CONDITIONS, isLost } from '#demo/conditions.ts';
 import { heartbeatOf } from '#demo/statement.ts';
 import { b3Of, contextOf, createTelemetry } from '#demo/telemetry.ts';
 import type { TraceContext } from '#demo/telemetry.ts';
@@ -255,7 +255,7 @@ const serve = async (request: IncomingMessage, response: ServerResponse): Promis
   if (request.method === 'POST' && path === '/admin/conditions') return setConditions(request, response);
   const item = /^\/stock\/([\w-]{1,100})$/.exec(path)?.[1];
   if (item !== undefined) return onStock(item, request, response);
-  if (isCut('monitor')) return; // no response: the request or the response is lost
+  if (!(await arrivesFromMonitor(() => conditions, response))) return;
   await begin(conditions, response);
   if (path === '/heartbeat') return json(response, 200, heartbeatOf(life, (beats += 1)));
   if (path === '/health') return json(response, 200, { status: 'ok', node: identity.id });

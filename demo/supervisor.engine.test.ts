@@ -178,8 +178,10 @@ test('a service writes to both groups, serves heartbeats, and goes silent when i
   assert.equal(first?.incarnation, second?.incarnation);
   assert.equal(Number(second?.seq), Number(first?.seq) + 1);
   const cut = await cluster.inject({ kind: 'partition', node: 'web-1', peer: 'monitor' });
+  const kept = getJson(address, '/health');
   assert.equal(await getJson(address, '/health', 1000), null);
   await cluster.heal(cut);
+  assert.equal((await kept)?.status, 'ok', 'a request that has waited arrives, as over TCP');
   await cluster.inject({ kind: 'restart', node: 'web-1' });
   assert.notEqual((await getJson(address, '/heartbeat'))?.incarnation, first?.incarnation);
 });

@@ -122,7 +122,7 @@ test('a running Prometheus is added by URL: its targets are scraped, and can be 
   expect(await seriousFaultsOf(page)).toEqual([]);
   await page.getByRole('textbox', { name: 'ID', exact: true }).fill('prom');
   await page.getByRole('button', { name: 'Start monitoring' }).press('Enter');
-  await expect(page.getByRole('link', { name: 'prom/web', exact: true })).toBeVisible();
+  await expect(page.getByTestId('checks').getByRole('link', { name: 'prom/web', exact: true })).toBeVisible();
   await openPage(page, `${product.url}/settings/targets`);
   await expect(page.locator(`[data-own-target="${prometheus.address}"]`)).toContainText('2 targets');
   const both = [`self ${prometheus.address} - up`, `web ${exported} a up`];

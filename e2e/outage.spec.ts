@@ -109,7 +109,7 @@ test('a page of a past time has no live data, and one key returns to now', async
   await expect(page).toHaveURL(/\/nodes\?at=/);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('nodes are up');
   await expect(page.locator(`tr[data-node="${down}"]`)).toContainText('down');
-  await page.getByRole('link', { name: down, exact: true }).click();
+  await page.locator(`tr[data-node="${down}"]`).getByRole('link', { name: down, exact: true }).click();
   await expect(page).toHaveURL(new RegExp(`/nodes/${down}\\?at=`));
   await expect(page.getByTestId('verdict')).toHaveText(new RegExp(`${down} is down`));
   await expect(page.getByTestId('phi-chart')).toBeVisible();

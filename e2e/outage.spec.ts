@@ -203,6 +203,7 @@ test('by keyboard alone, a time can be chosen with the scrubber, the previous an
   await page.keyboard.press('ArrowLeft');
   await expect(page).toHaveURL(/\?at=\d{4}-/);
   await expect(scrubber).toHaveAttribute('aria-valuetext', /, \d.* ago/);
+  await expect(page.getByTestId('snapshot-age')).toBeVisible();
   await page.keyboard.press('End');
   await expect(page).toHaveURL(`${sample.url}/`);
 
@@ -246,6 +247,36 @@ test('by keyboard alone, a time can be chosen with the scrubber, the previous an
   await expect(page.getByRole('main').getByRole('alert')).toContainText(
     'is in the future. Showing the current state.',
   );
+});
+
+test('back to now holds after an arrow key on the scrubber', async ({ page }) => {
+  await openPage(page, sample.url);
+  const scrubber = page.getByRole('slider');
+  await scrubber.press('ArrowLeft');
+  await expect(page.getByTestId('snapshot-age')).toBeVisible();
+  await page.keyboard.press('.');
+  await expect(scrubber).toHaveAttribute('aria-valuetext', 'Now');
+  await expect(page).toHaveURL(`${sample.url}/`);
+});
+
+test('back to now cancels a step that is still loading', async ({ page }) => {
+  await openPage(page, sample.url);
+  const isStep = ({ pathname, searchParams }: URL) =>
+    pathname === '/api/events' && searchParams.get('limit') === '20' && searchParams.has('kind');
+  const { promise: isBack, resolve: answer } = Promise.withResolvers<undefined>();
+  const starts: string[] = [];
+  await page.route(isStep, async (route) => {
+    starts.push(new URL(route.request().url()).searchParams.get('to') ?? '');
+    await isBack;
+    await route.continue();
+  });
+  await page.keyboard.press('[');
+  await expect.poll(() => starts).toHaveLength(1);
+  await page.keyboard.press('.');
+  await page.keyboard.press('[');
+  answer(undefined);
+  await expect.poll(() => starts).toHaveLength(2);
+  expect(starts, 'the second step starts from now, not from an event').toEqual(starts.toSorted());
 });
 
 test('the selected range and the dragged time are kept in the URL', async ({ page }) => {

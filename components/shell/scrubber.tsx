@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { startTransition, useEffect, useRef, useState } from 'react';
 
 import { useLatest } from '#components/charts/use-latest.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -10,7 +10,7 @@ import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
 import { useRange } from './time-range.ts';
-import { goTo } from './travel.ts';
+import { goTo, watchChoices } from './travel.ts';
 import { useClock } from './use-now.ts';
 
 const BUCKETS = 90;
@@ -69,10 +69,8 @@ export const Scrubber = () => {
   /** Where the track was when the drag began, since showing the past moves it; null: there is no drag. */
   const dragged = useRef<DOMRect | null>(null);
   const chosen = at?.getTime() ?? null;
-  /** The position of the handle, until the page shows that time. */
-  const [grip, setGrip] = useState<{ readonly at: number; readonly over: number | null } | null>(null);
-  const held = grip?.over === chosen ? grip.at : null;
-  const setHeld = (instant: number): void => setGrip({ at: instant, over: chosen });
+  /** The position of the handle during a drag, or until the page shows that time. */
+  const [held, setHeld] = useState<number | null>(null);
   const { from, to } = windowOf(chosen, Math.ceil(clock / REFRESH_MS) * REFRESH_MS, spanMs);
   const { data } = useLatest(clock === 0 ? null : ['density', spanMs], to, () =>
     getJson(
@@ -85,13 +83,17 @@ export const Scrubber = () => {
   );
 
   const settle = (value: number): void => {
-    setGrip(null);
+    setHeld(null);
     goTo(value >= Math.min(to, serverNow()) ? null : Math.max(from, value), 'replace');
   };
   useEffect(() => {
     if (held === null) return;
+    const isOutdated = watchChoices();
     const rest = setTimeout(() => {
-      if (!goTo(held >= serverNow() ? null : held, 'replace')) setGrip(null); // the user stays: the drag ends
+      const hasMoved = !isOutdated() && goTo(held >= serverNow() ? null : held, 'replace');
+      if (!hasMoved) setHeld(null);
+      // The router shows the new time in a transition too, so the handle doesn't jump back in between.
+      else if (dragged.current === null) startTransition(() => setHeld(null));
     }, REST_MS);
     return () => clearTimeout(rest);
   }, [held]);
@@ -129,13 +131,13 @@ export const Scrubber = () => {
         setHeld(valueAt(event, dragged.current));
       }}
       onPointerMove={(event) => {
-        if (grip !== null && dragged.current !== null) setHeld(valueAt(event, dragged.current));
+        if (held !== null && dragged.current !== null) setHeld(valueAt(event, dragged.current));
       }}
       onPointerUp={(event) => {
-        if (grip !== null && dragged.current !== null) settle(valueAt(event, dragged.current));
+        if (held !== null && dragged.current !== null) settle(valueAt(event, dragged.current));
       }}
       onLostPointerCapture={() => (dragged.current = null)}
-      onPointerCancel={() => setGrip(null)}
+      onPointerCancel={() => setHeld(null)}
     >
       <svg width="100%" height={HEIGHT} aria-hidden="true">
         <path d={`M0 ${HEIGHT - 2.5}H2000`} stroke="var(--line-2)" />

@@ -30,13 +30,16 @@ export const NOTABLE: readonly EventDto['kind'][] = [
 /** Null removes a parameter. */
 type Params = Readonly<Record<string, string | null>>;
 
-/** Changes only the URL. Pages read their time from it, so no page has to be requested from the server again. */
-const setParams = (params: Params, keep: 'push' | 'replace'): void => {
+/**
+ * Changes only the URL. Pages read their time from it, so no page has to be requested from the server again.
+ * @param isChange whether it is a change even if the URL looks the same; see `SETTLING_MS`
+ */
+const setParams = (params: Params, keep: 'push' | 'replace', isChange = false): void => {
   const url = new URL(location.href);
   for (const [name, value] of Object.entries(params))
     if (value === null) url.searchParams.delete(name);
     else url.searchParams.set(name, value);
-  if (url.href === location.href) return;
+  if (url.href === location.href && !isChange) return;
   if (keep === 'push') history.pushState(null, '', url);
   else history.replaceState(null, '', url);
 };
@@ -54,11 +57,28 @@ const chosenInstant = (): string | null =>
     ? chosen.at
     : new URL(location.href).searchParams.get('at');
 
-const travel = (params: Params & { readonly at: string | null }, keep: 'push' | 'replace'): boolean => {
-  if (params.at !== chosenInstant() && !mayLeave()) return false;
+type Destination = Params & { readonly at: string | null };
+
+const show = (params: Destination, keep: 'push' | 'replace'): boolean => {
+  const isChange = params.at !== chosenInstant();
+  if (isChange && !mayLeave()) return false;
   chosen = { at: params.at, since: performance.now() };
-  setParams(params, keep);
+  setParams(params, keep, isChange);
   return true;
+};
+
+/** How often the user has chosen a time. Steps don't count, since each continues the one before it. */
+let choices = 0;
+
+/** For a move that takes effect later. @returns a check whether the user has chosen another time meanwhile */
+export const watchChoices = (): (() => boolean) => {
+  const before = choices;
+  return () => choices !== before;
+};
+
+const travel = (params: Destination, keep: 'push' | 'replace'): boolean => {
+  choices += 1;
+  return show(params, keep);
 };
 
 /**
@@ -106,9 +126,9 @@ export const resetZoom = (): void => {
 /** The log is sorted by storage time, which differs from the order of timestamps by a few events at most. */
 const NEIGHBOURS = 20;
 
-const stepOnce = async (direction: 'back' | 'on'): Promise<boolean> => {
+const stepOnce = async (direction: 'back' | 'on', isOutdated: () => boolean): Promise<boolean> => {
   const { isPast, now } = readInstant(chosenInstant());
-  if (direction === 'on' && !isPast) return true;
+  if (isOutdated() || (direction === 'on' && !isPast)) return true;
   const { events } = await getJson(
     address('/api/events', {
       kind: NOTABLE,
@@ -118,21 +138,24 @@ const stepOnce = async (direction: 'back' | 'on'): Promise<boolean> => {
         : { from: iso(now() + 1), order: 'oldest' }),
     }),
   );
+  if (isOutdated()) return true;
   const instants = events.map((event) => Date.parse(event.at));
-  if (instants.length > 0) goTo(direction === 'back' ? Math.max(...instants) : Math.min(...instants));
-  else if (direction === 'on') goTo(null);
-  return instants.length > 0 || direction === 'on';
+  if (instants.length === 0 && direction === 'back') return false;
+  const nearest = direction === 'back' ? Math.max : Math.min;
+  show({ at: instants.length === 0 ? null : iso(nearest(...instants)) }, 'push');
+  return true;
 };
 
 let steps: Promise<unknown> = Promise.resolve();
 
 /**
  * Moves to the previous or next notable event. After the last event comes the current time. Steps in quick
- * succession run one after another, so that none is lost.
- * @returns whether there was such an event
+ * succession run one after another, so that none is lost. Any other choice of a time cancels those that are left.
+ * @returns false if there is no earlier event
  */
 export const step = (direction: 'back' | 'on'): Promise<boolean> => {
-  const taken = steps.then(() => stepOnce(direction));
+  const isOutdated = watchChoices();
+  const taken = steps.then(() => stepOnce(direction, isOutdated));
   steps = taken.catch(() => undefined);
   return taken;
 };

@@ -3,12 +3,10 @@ import { globSync } from 'node:fs';
 import { createAuthenticator } from '#lib/accounts/testdata/authenticator.ts';
 import { eventually } from '#lib/engine/testdata/quorate.ts';
 
-import type { Client, Stored } from './scene.ts';
+import { storePresentation } from './presentation.ts';
+import type { Client, Read, Stored } from './scene.ts';
 
 /** Makes a release store something of every kind that it has a route for. */
-
-/** A request that reads something stored, and the fields of its response to keep, at any depth. */
-type Read = readonly [address: string, fields: string];
 
 /** Nothing listens there, so messages stay in the outbox. */
 const CLOSED = '127.0.0.1:1';
@@ -346,10 +344,7 @@ export const storeEverything = async (client: Client, folder: string): Promise<S
   }
   for (const [route, store] of Object.entries(OTHERS)) if (has(route)) reads.push(...(await store(client)));
   if (JSON.stringify(paths).includes('"writeRequest"')) reads.push(...(await storeChecks(client)));
-  if (has('titles')) {
-    await client.text('PUT /api/titles', { kind: 'host', id: 'db1', title: '数据库' });
-    reads.push(['/api/titles', 'titles host db1']);
-  }
+  if (has('titles')) reads.push(...(await storePresentation(client)));
   if (has('traces')) reads.push(...(await storeTraces(client, folder)));
   if (has('logs')) reads.push(...(await storeLogs(client, folder)));
   if (has('dashboards')) reads.push(...(await storePanels(client)));

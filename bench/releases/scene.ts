@@ -25,6 +25,9 @@ export interface Stored {
   } | null;
 }
 
+/** A request that reads something stored, and the fields of its response to keep, at any depth. */
+export type Read = readonly [address: string, fields: string];
+
 /** Sends requests such as `GET /api/nodes`, which must succeed. */
 export interface Client {
   /** @param token a bearer token */

@@ -209,3 +209,51 @@ test('a status page gets a logo, links, groups and an order, and only allowed si
   expect([...(await layoutFaultsOf(page)), ...(await seriousFaultsOf(page))]).toEqual([]);
   await saveScreenshot(page, 'dark status page');
 });
+
+const dashboardOf = (name: string, options: string[]) => ({
+  name: 'Customers',
+  variables: [{ name, options }],
+  panels: [
+    {
+      kind: 'value',
+      title: `Margin of $${name}`,
+      width: 6,
+      queries: [{ expr: `min(quorate_cluster_quorum_margin{cluster="$${name}"})` }],
+    },
+    { kind: 'alerts', title: 'Alerts', width: 6, cluster: `$${name}` },
+  ],
+});
+
+test('a snippet has the preselected value, and asks for a new one once its variable is renamed', async ({
+  page,
+  context,
+}) => {
+  const { id } = await product.change<{ id: string }>(
+    'POST /api/dashboards',
+    dashboardOf('customer', [CATALOG]),
+  );
+  await openPage(page, `${product.url}/dashboards/${id}`);
+  await expect(page.getByRole('group', { name: `Margin of ${CATALOG}` })).toBeVisible();
+  await page.getByRole('button', { name: 'Embed' }).click();
+  await expect(page.getByRole('dialog')).toContainText(`$customer: ${CATALOG}`);
+  await product.change(`PUT /api/dashboards/${id}`, dashboardOf('customer', [BILLING, CATALOG]));
+  await page.getByRole('button', { name: 'Create snippet' }).click();
+  const reader = await context.newPage();
+  await reader.goto(/src="([^"]+)"/.exec(await snippetIn(page))?.[1]?.replaceAll('&amp;', '&') ?? '');
+  await expect(reader.getByRole('group', { name: `Margin of ${CATALOG}` })).toBeVisible();
+
+  const nextRefresh = { timeout: 30_000 };
+  await product.change(`PUT /api/dashboards/${id}`, dashboardOf('customer', [BILLING]));
+  await expect(reader.getByRole('group', { name: 'Margin of $customer' })).toContainText(
+    'isn’t among its values',
+    nextRefresh,
+  );
+  await saveScreenshot(reader, 'dashboard without its value');
+  await product.change(`PUT /api/dashboards/${id}`, dashboardOf('tenant', [BILLING]));
+  await expect(reader.getByText('This dashboard no longer has $customer')).toBeVisible(nextRefresh);
+  await expect(reader.getByRole('group', { name: 'Margin' })).toHaveCount(0);
+  const mark = page.getByText('Make a new snippet: this one');
+  await expect(mark).toBeVisible(nextRefresh);
+  await mark.scrollIntoViewIfNeeded();
+  await saveScreenshot(page, 'outdated snippet');
+});

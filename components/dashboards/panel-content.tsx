@@ -6,7 +6,7 @@ import { useTranslations } from '#components/translations.tsx';
 import { isClusterKind, isReduced } from '#lib/dashboards/dashboard.ts';
 import type { Panel } from '#lib/dashboards/dashboard.ts';
 import { isList } from '#lib/dashboards/panel-data.ts';
-import { fillText } from '#lib/dashboards/variables.ts';
+import { fillCluster, fillText } from '#lib/dashboards/variables.ts';
 import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import type { Address } from '#lib/view/api.ts';
 
@@ -81,8 +81,12 @@ export const PanelContent = ({
   const content = (): React.ReactNode => {
     if (kind === 'unsupported' || kind === 'section') return null;
     if (kind === 'text') return <LazyText text={fill(panel.text)} />;
-    if (isClusterKind(kind))
-      return <LazyCluster kind={kind} cluster={fill(panel.cluster)} spanMs={view.spanMs} given={address} />;
+    if (isClusterKind(kind)) {
+      const { cluster: detail = '' } = panel;
+      const cluster = fillCluster(detail, view.choices);
+      if (cluster === null) return <Failure message={t('dashboards.withheld.variable', { detail })} />;
+      return <LazyCluster kind={kind} cluster={cluster} spanMs={view.spanMs} given={address} />;
+    }
     if (gaps.some(({ hidesData }) => hidesData))
       return <p className="text-suspect-ink">{t('dashboards.hidden')}</p>;
     if (error !== undefined) return <Failure message={reason(error)} />;

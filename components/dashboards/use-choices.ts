@@ -3,7 +3,7 @@ import { useRouter } from 'next/navigation';
 import { useLatest } from '#components/charts/use-latest.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useOptions } from '#components/shell/use-options.ts';
-import { resolveVariables, withDependents } from '#lib/dashboards/choices.ts';
+import { paramOf, resolveVariables, selectionQuery, withDependents } from '#lib/dashboards/choices.ts';
 import type { Variable } from '#lib/dashboards/dashboard.ts';
 import { timeGrid } from '#lib/model/time-grid.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
@@ -12,17 +12,14 @@ import { apiSource } from './api-source.ts';
 
 const REREAD_MS = 60_000;
 
-/** The URL parameter of a variable, as in Grafana, so that links keep working. */
-const paramOf = (name: string): string => `var-${name}`;
-
 /** What is chosen for each variable of a dashboard, in the URL, and what can be chosen. */
 export const useChoices = (variables: readonly Variable[], spanMs: number) => {
   const router = useRouter();
   const { at } = useInstant();
   const { options, withOptions } = useOptions();
-  const asked = (name: string): string[] => options.getAll(paramOf(name));
+  const asked = ({ name }: Variable): string[] => options.getAll(paramOf(name));
   const { data } = useLatest(
-    ['variables', variables, variables.map(({ name }) => asked(name)), spanMs],
+    ['variables', variables, variables.map(asked), spanMs],
     null,
     () => {
       const to = at?.getTime() ?? serverNow();
@@ -43,6 +40,5 @@ export const useChoices = (variables: readonly Variable[], spanMs: number) => {
     const query = new URLSearchParams(values.map((value) => [paramOf(name), value])).toString();
     router.replace(`${cleared}&${query}`.replace('?&', '?') as typeof cleared, { scroll: false });
   };
-  const chosen = variables.flatMap(({ name }) => asked(name).map((value) => [paramOf(name), value]));
-  return { resolved: data, choose, variables: new URLSearchParams(chosen).toString() };
+  return { resolved: data, choose, variables: selectionQuery(variables, options, data?.menus ?? {}) };
 };

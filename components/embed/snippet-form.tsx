@@ -22,6 +22,7 @@ import { SnippetList } from './snippet-list.tsx';
 import type { Change, Form } from './snippet-look.tsx';
 import { LookFields, MAX_RANGE_MS } from './snippet-look.tsx';
 import { Typed } from './snippet-parts.tsx';
+import { SnippetVariables } from './snippet-variables.tsx';
 
 const MIN_RANGE_MS = 60_000;
 
@@ -125,6 +126,7 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
           onChange={(dashboard) => change({ dashboard, variables: null })}
         />
       )}
+      {panel === 'dashboard' && <SnippetVariables variables={form.variables ?? ''} />}
       {panel === 'chart' && (
         <>
           <Typed

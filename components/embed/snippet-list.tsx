@@ -13,6 +13,7 @@ import type { SnippetsDto } from '#lib/embeds/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
+import { SnippetVariables } from './snippet-variables.tsx';
 import { useMayEmbed } from './use-may-embed.ts';
 
 type Snippet = SnippetsDto['embeds'][number];
@@ -106,6 +107,7 @@ export const SnippetList = () => {
         {snippets.map((snippet) => {
           const { id, panel, query, range, at, createdAt, expiresAt, isExpired, lastUsedAt } = snippet;
           const subject = subjectOf(snippet);
+          const outdated = (snippet.outdatedVariables ?? []).map((name) => `$${name}`).join(', ');
           return (
             <tr key={id} data-snippet={id}>
               <td className="wrap">
@@ -113,6 +115,10 @@ export const SnippetList = () => {
                 <span className={query === null ? 'text-ink-2' : 'font-mono text-12 text-ink-2'}>
                   {subject}
                 </span>
+                <SnippetVariables variables={snippet.variables ?? ''} />
+                {outdated !== '' && (
+                  <p className="text-down-ink">{t('embed.renew', { variables: outdated })}</p>
+                )}
               </td>
               <td className="wide">
                 {range ?? t('embed.range-fitted')}

@@ -19,6 +19,9 @@ const ROUND_MS = '1s 2s 5s 10s 15s 20s 30s 1m 2m 5m 10m 15m 20m 30m 1h 2h 3h 6h 
   .split(' ')
   .flatMap((text) => parseDuration(text) ?? []);
 
+/** The URL parameter of a variable, as in Grafana, so that links keep working. */
+export const paramOf = (name: string): string => `var-${name}`;
+
 const needsOf = ({ from, query, regex, options, allValue }: Variable): string[] =>
   variablesIn([from?.label, from?.selector, query, regex, allValue, ...options].join(' '));
 
@@ -129,12 +132,12 @@ export interface Resolved {
 
 /**
  * Reads the values of all variables, each after those that it contains, and chooses among them.
- * @param asked the values that the user wants of a variable; none: its default
+ * @param asked the values that the user wants of a variable; none: its default. If it throws, the variable fails
  * @param bounded runs the work that a user's regular expression can make endless
  */
 export const resolveVariables = async (
   variables: readonly Variable[],
-  asked: (name: string) => readonly string[],
+  asked: (variable: Variable, options: readonly Option[]) => readonly string[],
   range: TimeGrid,
   source: Source,
   bounded = (work: () => Option[]): Option[] => work(),
@@ -153,7 +156,7 @@ export const resolveVariables = async (
       const values = await readValues(variable, known, range, source);
       const work = (): Option[] => optionsOf(variable, values, known);
       const options = variable.regex === undefined ? work() : bounded(work);
-      const menu = { options, selected: selectionOf(variable, options, asked(name)) };
+      const menu = { options, selected: selectionOf(variable, options, asked(variable, options)) };
       menus[name] = menu;
       choices[name] = choose(variable, menu, known, range);
     } catch (cause) {
@@ -162,4 +165,19 @@ export const resolveVariables = async (
   };
   for (const { name } of variables) await resolve(name);
   return { choices, menus, failures };
+};
+
+/** The values of all variables as the query of a URL, defaults included. One with nothing to choose is empty. */
+export const selectionQuery = (
+  variables: readonly Variable[],
+  asked: Pick<URLSearchParams, 'getAll'>,
+  menus: Resolved['menus'],
+): string => {
+  const pairs = variables.flatMap(({ name }) => {
+    const own = asked.getAll(paramOf(name));
+    const values = own.length > 0 ? own : menus[name]?.selected;
+    if (values === undefined) return [];
+    return (values.length > 0 ? values : ['']).map((value) => [paramOf(name), value]);
+  });
+  return new URLSearchParams(pairs).toString();
 };

@@ -151,6 +151,13 @@ export const fillText = (text: string, choices: Choices, all?: string): string =
       : (formatted(chosen, format || 'text', false) ?? reference);
   });
 
+/** The cluster of one of Quorate's own panels; empty: all. Null: a variable in it has no value. */
+export const fillCluster = (cluster: string, choices: Choices): string | null => {
+  const filled = fillText(cluster, choices);
+  const isKnown = variablesIn(cluster).every((name) => find(choices, name) !== undefined);
+  return isKnown && (filled !== '' || cluster === '') ? filled : null;
+};
+
 /** Fills variables into a regular expression. */
 export const fillPattern = (pattern: string, choices: Choices): string =>
   pattern.replace(VARIABLE, (reference) => {

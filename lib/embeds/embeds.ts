@@ -83,6 +83,7 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
   const newKey = randomBytes(KEY_BYTES).toString('base64url');
   /** Another replica may store one at any time. */
   const signingKey = (): string => keys.get('key') ?? newKey;
+  const embedOf = (token: string): Embed | undefined => embeds.get(token.split('.', 1)[0] ?? '');
   let usesSavedAt = 0;
   /** A full disk must not blank a panel. */
   const recordUse = (used: Embed): void => {
@@ -114,9 +115,11 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
         return { embed, token: tokenOf(signingKey(), id, content) };
       },
     ),
+    /** The snippet that a token names. It doesn't verify the token. */
+    embedOf,
     /** Whether a token was created for exactly this content, and has neither expired nor been revoked. */
     verify: (token: string, content: EmbedContent): boolean => {
-      const embed = embeds.get(token.split('.', 1)[0] ?? '');
+      const embed = embedOf(token);
       if (embed === undefined || !isEqual(token, tokenOf(signingKey(), embed.id, content))) return false;
       if (embed.expiresAt !== null && embed.expiresAt <= now()) return false;
       recordUse(embed);

@@ -12,6 +12,8 @@ const DashboardSchema = z.object({
   id: z.string(),
   version: z.int(),
   changedAt: z.number(),
+  /** Absent: at `changedAt`, as far as is known. */
+  variablesChangedAt: z.number().optional(),
   draft: DashboardDraftSchema,
 });
 export type Dashboard = Readonly<z.output<typeof DashboardSchema>>;
@@ -49,7 +51,14 @@ export const openDashboards = (objects: Objects, now: () => Ms) => {
     }),
     edit: objects.transaction((id: string, draft: DashboardDraft, expected: number | null): Dashboard => {
       const before = known(id, expected);
-      const edited = { id, version: before.version + 1, changedAt: now(), draft };
+      const keepsVariables = JSON.stringify(before.draft.variables) === JSON.stringify(draft.variables);
+      const edited = {
+        id,
+        version: before.version + 1,
+        changedAt: now(),
+        ...(keepsVariables && { variablesChangedAt: before.variablesChangedAt ?? before.changedAt }),
+        draft,
+      };
       dashboards.put(edited);
       return edited;
     }),

@@ -1,7 +1,6 @@
 import 'server-only';
 
 import { embedPanelOf, isClusterKind } from '#lib/dashboards/dashboard.ts';
-import { fillText } from '#lib/dashboards/variables.ts';
 import { countAnonymous } from '#lib/http/anonymous-rates.ts';
 import { withFormerFields } from '#lib/http/former-fields.ts';
 import type { RequestOutline } from '#lib/http/request.ts';
@@ -18,7 +17,7 @@ import { dataRefusal, pageRefusal } from './access.ts';
 import type { EmbedRefusal } from './access.ts';
 import { briefOverview } from './brief.ts';
 import { rowOf } from './cluster-row.ts';
-import { findTile, readTile } from './dashboard/dashboard.ts';
+import { clusterOfTile, findTile, readTile } from './dashboard/dashboard.ts';
 import { embedOptions, embedProblem } from './options.ts';
 import type { EmbedOptions } from './options.ts';
 import { READERS } from './panels.ts';
@@ -26,7 +25,7 @@ import { EMBED_PANELS, EmbedSchema } from './schema.ts';
 import type { EmbedDto, EmbedPanelName } from './schema.ts';
 import { live } from './services.ts';
 import { titlesOfPanel } from './titles.ts';
-import { embedContent, hasValidToken } from './token.ts';
+import { embedContent, hasValidToken, signedAtOf } from './token.ts';
 
 const isBrief = (query: URLSearchParams): boolean => query.get('brief') === '1';
 
@@ -50,9 +49,9 @@ const inLanguage = async <T>(lang: Lang, work: () => Promise<T>): Promise<T> => 
 const readPanel = async (panel: EmbedPanelName, options: EmbedOptions): Promise<EmbedDto> => {
   if (panel === 'dashboard' && options.tile !== null) {
     const tile = await findTile(options);
-    const { kind, cluster = '' } = tile.panel;
+    const { kind } = tile.panel;
     if (!isClusterKind(kind)) return readTile(tile, options);
-    return readPanel(embedPanelOf(kind), { ...options, cluster: fillText(cluster, tile.choices) || null });
+    return readPanel(embedPanelOf(kind), { ...options, cluster: clusterOfTile(tile, options) });
   }
   const data = await READERS[panel](options);
   return options.cluster !== null && takesCluster(panel)
@@ -64,7 +63,7 @@ const readPanel = async (panel: EmbedPanelName, options: EmbedOptions): Promise<
 export const readEmbed = (panel: string, query: URLSearchParams, lang: Lang): Promise<EmbedDto> =>
   inLanguage(lang, async () => {
     if (isPanel(panel)) {
-      const options = embedOptions(query, lang);
+      const options = embedOptions(query, lang, signedAtOf(live().embeds, query));
       const { monitor, recordedSince } = await readStatus(options);
       const recordedMs =
         recordedSince === null ? Infinity : (options.at ?? Date.now()) - Date.parse(recordedSince);
@@ -123,7 +122,7 @@ export const readEmbedFor = (request: RequestOutline, panel: string): Promise<Sh
       lang,
       isBrief(query),
       panel === 'chart' && [title, unit],
-      panel === 'dashboard' && tile,
+      panel === 'dashboard' && [tile, signedAtOf(live().embeds, query)],
     ];
     const write = async (): Promise<string> => {
       const data = await readEmbed(panel, query, lang);

@@ -26,6 +26,8 @@ export interface EmbedOptions {
   readonly dashboard: string | null;
   /** What is chosen for its variables, as the query of a URL. */
   readonly variables: string | null;
+  /** When its token was made; null: it has none, as in a preview. */
+  readonly signedAt: Ms | null;
   /** The key of one of its panels. */
   readonly tile: string | null;
   /** A past time; null: now. */
@@ -126,8 +128,13 @@ const isSet = (query: URLSearchParams, lang: Lang, field: string, value: string)
 };
 
 /** Parses the options in an embed URL. Throws a problem in the user's language. */
-export const embedOptions = (query: URLSearchParams, lang: Lang): EmbedOptions => ({
+export const embedOptions = (
+  query: URLSearchParams,
+  lang: Lang,
+  signedAt: Ms | null = null,
+): EmbedOptions => ({
   lang,
+  signedAt,
   cluster: named(query, 'cluster'),
   node: named(query, 'node'),
   query: named(query, 'query'),

@@ -290,7 +290,7 @@ export const SnippetRequestSchema = z.strictObject({
   query: z.string().max(4000).nullish(),
   /** The id of a dashboard, for the panel `dashboard`. */
   dashboard: option,
-  /** What is chosen for its variables, as in its URL: `var-host=a&var-host=b`. */
+  /** What is chosen for its variables, as in its URL: `var-host=a&var-host=b`. The others keep their present defaults. */
   variables: z.string().max(4000).nullish(),
   /** Of a `chart`. */
   title: option,
@@ -329,6 +329,8 @@ export const SnippetsSchema = z.object({
       query: z.string().nullable(),
       dashboard: z.string().optional(),
       variables: z.string().optional(),
+      /** Variables that its dashboard has lost, or for which it has no certain value. With any, make a new snippet. */
+      outdatedVariables: z.array(z.string()).optional(),
       range: z.string().nullable(),
       at: z.string().nullable(),
       createdAt: instant,

@@ -6,7 +6,10 @@ import { inTime } from '#lib/http/prompt.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 
 import type { Embed } from '../embeds.ts';
+import { findDashboard, variablesToSign } from './dashboard/dashboard.ts';
+import { outdatedVariables } from './dashboard/signed-variables.ts';
 import { isPanel, readEmbed } from './embed.ts';
+import { embedOptions } from './options.ts';
 import type { NewSnippetDto, SnippetRequestDto, SnippetsDto } from './schema.ts';
 import { live } from './services.ts';
 import { embedContent } from './token.ts';
@@ -24,7 +27,13 @@ export const createSnippet = async (request: SnippetRequestDto, lang: Lang): Pro
   for (const name of ['dashboard', 'variables'])
     if (panel !== 'dashboard' && query.has(name))
       throw new Problem('bad-request', `${name}: only the panel dashboard takes it`, name);
-  await inTime(readEmbed(panel, query, lang));
+  const shown = await inTime(readEmbed(panel, query, lang));
+  // What the request leaves to a default is signed, too: the default may be somebody else's data tomorrow.
+  if ('cluster' in shown) query.set('cluster', shown.cluster.id);
+  if (panel === 'dashboard') {
+    const variables = await inTime(variablesToSign({ ...embedOptions(query, lang), rangeMs: shown.rangeMs }));
+    if (variables !== '') query.set('variables', variables);
+  }
   const expiresAt = days == null ? null : Date.now() + days * DAY_MS;
   const { embed, token } = await live().embeds.create(embedContent(panel, query), expiresAt);
   query.set('token', token);
@@ -32,7 +41,8 @@ export const createSnippet = async (request: SnippetRequestDto, lang: Lang): Pro
 };
 
 const snippetDto = (embed: Embed): SnippetsDto['embeds'] => {
-  const { panel, createdAt, expiresAt, lastUsedAt } = embed;
+  const { panel, variables = null, createdAt, expiresAt, lastUsedAt } = embed;
+  const dashboard = findDashboard(embed.dashboard ?? null);
   return isPanel(panel)
     ? [
         {
@@ -42,6 +52,9 @@ const snippetDto = (embed: Embed): SnippetsDto['embeds'] => {
           expiresAt: isoOrNull(expiresAt),
           isExpired: expiresAt !== null && expiresAt <= Date.now(),
           lastUsedAt: isoOrNull(lastUsedAt),
+          ...(dashboard && {
+            outdatedVariables: outdatedVariables(dashboard, { variables, signedAt: createdAt }),
+          }),
         },
       ]
     : [];

@@ -1,3 +1,5 @@
+import type { Ms } from '#lib/model/time.ts';
+
 import type { EmbedContent, Embeds } from '../embeds.ts';
 
 /**
@@ -23,3 +25,9 @@ export const embedContent = (panel: string, query: URLSearchParams): EmbedConten
 /** Whether an embed URL has a token that was created for this content and hasn't been revoked. */
 export const hasValidToken = (embeds: Embeds, panel: string, query: URLSearchParams): boolean =>
   embeds.verify(query.get('token') ?? '', embedContent(panel, query));
+
+/** When the token of an embed URL was made; 0 if it was just revoked. Null: the URL has none. */
+export const signedAtOf = (embeds: Embeds, query: URLSearchParams): Ms | null => {
+  const token = query.get('token') ?? '';
+  return token === '' ? null : (embeds.embedOf(token)?.createdAt ?? 0);
+};

@@ -517,6 +517,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     return this.config().allowedOrigins;
   },
   embeds: {
+    embedOf: () => undefined,
     sites: { list: () => [], allow: async (origin) => ({ id: 'x', origin }), remove: async () => undefined },
     list: () => [embed],
     create: async () => ({ embed, token: 'token' }),

@@ -10,6 +10,7 @@ import { createMonitor } from '#lib/detection/monitor.ts';
 import { TICK_MS } from '#lib/detection/self/self-monitoring.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
+import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
@@ -98,6 +99,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       name,
       boot: `${name}.${boot}`,
       network: { resolved: () => resolved, ownHosts: [] },
+      stoppableIn,
     });
     const step = (input: Parameters<typeof monitor.step>[0]): void => {
       const effects = monitor.step(input, { wall: clock.wall(), mono: clock.mono() });

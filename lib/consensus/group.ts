@@ -141,8 +141,16 @@ export interface Group {
   peersMiss(node: NodeId, at: Ms, heardAt: Ms): boolean;
   /** True once every member has responded or had time to, so that the first verdict isn't a guess. */
   isReady(at: Ms): boolean;
-  /** @returns the events since the last evaluation; empty if nothing changed */
-  evaluate(at: Instant, liveness: (node: NodeId) => NodeLiveness, dependencies?: Dependencies): EventDraft[];
+  /**
+   * @param findStoppable is called once `status` has the new verdict
+   * @returns the events since the last evaluation; empty if nothing changed
+   */
+  evaluate(
+    at: Instant,
+    liveness: (node: NodeId) => NodeLiveness,
+    dependencies?: Dependencies,
+    findStoppable?: () => readonly NodeId[],
+  ): EventDraft[];
   status(): ClusterStatus | null;
   /** A page of its replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
@@ -394,7 +402,7 @@ export const createGroup = (
     peersMiss: view.peersMiss,
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
-    evaluate: ({ mono, wall }, liveness, dependencies) => {
+    evaluate: ({ mono, wall }, liveness, dependencies, findStoppable) => {
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
@@ -438,6 +446,8 @@ export const createGroup = (
         adapter.forgets === true
           ? withDropped(judged, plan.members, snapshot.evidence.fresh, view.known, liveness)
           : judged;
+      const stoppable = findStoppable?.() ?? [];
+      if (stoppable.length > 0) status = { ...status, stoppable };
       const drafts = history.follow(status, snapshot, liveness, [...unclean, ...events], {
         mono,
         wall,

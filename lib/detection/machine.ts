@@ -1,3 +1,4 @@
+import type { Group } from '#lib/consensus/group.ts';
 import type { ProjectionJson } from '#lib/events/projection.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
@@ -7,7 +8,7 @@ import type { EventDraft, NewEvent } from '#lib/model/event.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
-import type { Instant } from '#lib/model/time.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { SeriesReading } from './from-series/readings.ts';
 import type { Aliases } from './hosts/hosts.ts';
@@ -149,6 +150,13 @@ export interface MonitorOptions {
   readonly boot: string;
   /** Nodes may push to a leader that this replica doesn't reach. Absent: false. */
   readonly isInterim?: boolean;
+  /** The failing members that a next step may stop. Absent: none. */
+  readonly stoppableIn?: (
+    state: MonitorState,
+    group: Group,
+    maintained: ReadonlySet<NodeId>,
+    at: Ms,
+  ) => readonly NodeId[];
 }
 
 export interface Monitor {

@@ -1,5 +1,6 @@
 import { emptyProjection, projectionFromJson } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant } from '#lib/model/time.ts';
 
@@ -71,7 +72,13 @@ const pushJobsOf = (config: MonitorConfig | null, names: readonly string[]) =>
  * and groups to events and series. A part that needs something from an earlier one requests a probe, or marks the
  * plan as stale for the next tick.
  */
-export const createMonitor = ({ name, boot, isInterim = false, network }: MonitorOptions): Monitor => {
+export const createMonitor = ({
+  name,
+  boot,
+  isInterim = false,
+  network,
+  stoppableIn,
+}: MonitorOptions): Monitor => {
   const output = createOutput(name, boot);
   const versions = createVersions();
   const pools = createPools();
@@ -96,7 +103,13 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
   const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
   const schedule = createSchedule(registry.changed);
   const memberReports = createMemberReports(output, registry, schedule, planning.outdate);
-  const clusterEvaluator = createClusterEvaluator(parts, schedule, memberReports);
+  let maintained: ReadonlySet<NodeId> = new Set();
+  const clusterEvaluator = createClusterEvaluator(
+    parts,
+    schedule,
+    memberReports,
+    (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
+  );
   const readTimes = createReadTimes(groups);
   const periodicSeries = createPeriodicSeries(parts);
   const machines = createMachineReadings(registry);
@@ -256,7 +269,8 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       case 'found':
         return planning.found(input.cluster, input.found);
       case 'maintained':
-        return flagMaintenance(parts, new Set(input.nodes));
+        maintained = new Set(input.nodes);
+        return flagMaintenance(parts, maintained);
       case 'forgotten':
         pushes.forget(input.node);
         planning.outdate();
@@ -274,7 +288,7 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
     }
   };
 
-  return {
+  const monitor: Monitor = {
     step: (input, at) => {
       output.begin(at);
       try {
@@ -313,4 +327,5 @@ export const createMonitor = ({ name, boot, isInterim = false, network }: Monito
       learned: () => ({ ...pools.save(), ...pushes.save(), ...fromSeries.save(), ...witnesses.save() }),
     },
   };
+  return monitor;
 };

@@ -27,6 +27,7 @@ import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
 import { createAdvice } from '#lib/maintenance/service/advice.ts';
+import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
@@ -132,6 +133,7 @@ export const createWatch = (
     name: options.monitor,
     boot: options.boot,
     isInterim,
+    stoppableIn,
   });
   const diagnoser = createDiagnoser(monitor.state);
   const connector = createConnector(config.unblockedAddresses);

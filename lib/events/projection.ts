@@ -154,6 +154,8 @@ export const ClusterStatusSchema = z.object({
   findings: z.array(FindingSchema).optional(),
   /** Writes have failed for long enough for an alert. */
   isOutage: z.literal(true).optional(),
+  /** The failing members that a next step may stop, by the rule of ok-to-stop. */
+  stoppable: z.array(z.string()).optional(),
 });
 
 /** The status of a cluster. */
@@ -164,7 +166,7 @@ export interface ClusterStatus extends Frozen<z.infer<typeof ClusterStatusSchema
 /** What is known of a cluster before it is judged. */
 export type ClusterState = Omit<
   ClusterStatus,
-  'level' | 'sentence' | 'parts' | 'why' | 'since' | 'findings' | 'isOutage'
+  'level' | 'sentence' | 'parts' | 'why' | 'since' | 'findings' | 'isOutage' | 'stoppable'
 >;
 export type ClusterLineage = NonNullable<ClusterStatus['lineage']>;
 export type ClusterSize = NonNullable<ClusterStatus['size']>;

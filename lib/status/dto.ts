@@ -1,11 +1,11 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
+import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
 import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
 import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster-summary.ts';
-import type { NodeLookup } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { summaryDto } from '#lib/events/api/dto.ts';
 import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
 import { currentTitles, iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';

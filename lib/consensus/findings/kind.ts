@@ -56,6 +56,8 @@ interface Declared {
   /** The rules that report it. Those that are only named are about single nodes or systems, and read other series. */
   readonly alerts?: readonly (FindingAlert | string)[] | Exemption;
   readonly next?: ((params: StepParams) => Text) | Exemption;
+  /** Required if `next` stops, restarts or erases its subjects: the step for while the cluster may need them. */
+  readonly withoutStop?: (params: StepParams) => Text;
   /**
    * Whether a maintenance can explain it. True: it does so for the members that are in maintenance. Absent: it is
    * reported whatever is planned.

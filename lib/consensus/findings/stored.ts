@@ -1,10 +1,11 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { findingsIn } from '#lib/model/clusters/finding.ts';
 import type { Judged, ShownFinding } from '#lib/model/clusters/finding.ts';
-import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { kindOf } from './registry.ts';
+import { safeStep } from './safe-step.ts';
+import type { NodeLookup } from './safe-step.ts';
 
 /** The findings of a verdict that tell why it is so, the best one first. */
 export const causesIn = (verdict: Judged): ShownFinding[] =>
@@ -43,12 +44,19 @@ export const namesCause = (finding: Pick<ShownFinding, 'kind' | 'reason'>): bool
 /** What to do about a finding; null: nothing, or a maintenance explains it. */
 export const nextStepFor = (
   finding: ShownFinding,
-  { name, system }: Pick<ClusterStatus, 'name' | 'system'>,
-  nameOf: (node: NodeId) => string = (node) => node,
+  cluster: Pick<ClusterStatus, 'name' | 'system' | 'stoppable'>,
+  nodeOf: NodeLookup = () => undefined,
 ): Text | null => {
+  const { name, system } = cluster;
   const { subjects, moreSubjects = 0, reason = '', dependency = '', isPlanned } = finding;
-  const next = kindOf(finding)?.next;
+  const { next, withoutStop } = kindOf(finding) ?? {};
   if (typeof next !== 'function' || isPlanned === true) return null;
-  const nodes = [...subjects.map(nameOf), ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', ');
-  return next({ name, system, nodes, count: subjects.length + moreSubjects, reason, dependency });
+  const names = subjects.map((id) => nodeOf(id)?.name ?? id);
+  const nodes = [...names, ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', ');
+  const params = { name, system, nodes, count: subjects.length + moreSubjects, reason, dependency };
+  if (withoutStop === undefined) return next(params);
+  const otherwise = withoutStop(params);
+  // The subjects that weren't stored can't be checked.
+  if (moreSubjects > 0) return otherwise;
+  return safeStep({ text: next(params), stops: subjects, otherwise }, [cluster], nodeOf);
 };

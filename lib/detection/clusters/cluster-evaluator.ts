@@ -31,6 +31,7 @@ export const createClusterEvaluator = (
   options: EvaluatorOptions,
   schedule: Schedule<Group>,
   reports: Pick<MemberReports, 'catchUp'>,
+  stoppableIn: (group: Group, at: Ms) => readonly NodeId[] = () => [],
 ) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
@@ -110,7 +111,7 @@ export const createClusterEvaluator = (
     const { dependsOn } = group.plan;
     const dependencies =
       dependsOn && new Map(dependsOn.map((id) => [id, registry.groups.get(id)?.status() ?? null]));
-    const drafts = group.evaluate(at, liveness, dependencies);
+    const drafts = group.evaluate(at, liveness, dependencies, () => stoppableIn(group, at.mono));
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
     follow(group);

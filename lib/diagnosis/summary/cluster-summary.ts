@@ -1,4 +1,5 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { causesIn, isDirect, isSymptom, namesCause, nextStepFor } from '#lib/consensus/findings/stored.ts';
 import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
@@ -10,20 +11,17 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { isBad } from '../incidents/troubles.ts';
-import { nodeCause } from './node-cause.ts';
+import { ownCause, restartStep } from './node-cause.ts';
 import type { Cause } from './node-cause.ts';
 import { concise, isSilent, subjectsOf } from './sentences.ts';
 
-export type NodeLookup = (id: NodeId) => NodeStatus | undefined;
-
 /** A diagnosis takes some seconds to end. It doesn't count once a node that it would restart is up, or the cluster is healthy. */
-export const currentDiagnosis = (
-  { diagnosis, level }: ClusterStatus,
-  nodeOf: NodeLookup,
-): DiagnosisStatus | null => {
+export const currentDiagnosis = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatus | null => {
+  const { diagnosis, level } = cluster;
   if (diagnosis === undefined || (level === 'healthy' && diagnosis.isQuiet !== true)) return null;
   const restarted = (diagnosis.restarts ?? []).flatMap((id) => nodeOf(id) ?? []);
-  return restarted.every(isSilent) ? diagnosis : null;
+  if (!restarted.every(isSilent)) return null;
+  return { ...diagnosis, next: diagnosis.next && restartStep(diagnosis.next, restarted, [cluster]) };
 };
 
 /** The verdict on a job may be about a silent rack or zone. That is its cause, and its `why` tells of the other nodes. */
@@ -38,7 +36,7 @@ const nextStep = (
   nodeOf: NodeLookup,
 ): Text | null => {
   const stepsFor = (findings: readonly ShownFinding[]): (Text | null)[] =>
-    findings.map((finding) => nextStepFor(finding, cluster, (id) => nodeOf(id)?.name ?? id));
+    findings.map((finding) => nextStepFor(finding, cluster, nodeOf));
   const findings = findingsIn(cluster);
   const causes = causesIn(cluster).filter(({ effect }) => effect !== 'none');
   const felt = findings.filter(({ effect }) => effect === 'harms-data' || effect === 'slows');
@@ -48,7 +46,7 @@ const nextStep = (
     // A member that is down comes first, since the next failure may stop the cluster.
     ...(only === undefined ? stepsFor(felt) : []),
     diagnosis?.next,
-    only !== undefined && second === undefined ? nodeCause(only, []).next : null,
+    only !== undefined && second === undefined ? ownCause(only, [cluster]).next : null,
     ...stepsFor(causes),
     ...stepsFor(findings),
   ];

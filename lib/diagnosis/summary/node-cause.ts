@@ -1,3 +1,4 @@
+import { isCrashed, safeStep } from '#lib/consensus/findings/safe-step.ts';
 import { nextStepFor, toldOf } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
@@ -24,42 +25,65 @@ const dependencyStep = (cluster: ClusterStatus): Text | null => {
   return lost === undefined ? null : nextStepFor(lost, cluster);
 };
 
+/** A step that restarts silent nodes, or another one while their clusters may need them. */
+export const restartStep = (
+  text: Text,
+  nodes: readonly NodeStatus[],
+  clusters: readonly ClusterStatus[],
+): Text => {
+  const params = { nodes: nodes.map(({ name }) => name).join(', '), count: nodes.length };
+  return safeStep(
+    { text, stops: nodes.map(({ id }) => id), otherwise: message('next.not-responding', params) },
+    clusters,
+    (id) => nodes.find((node) => node.id === id),
+  );
+};
+
 /** By its own probes. The diagnosis comes some seconds later, and large groups get none. */
-const probedCause = ({ name, state, certainty, lastHeardAt, since, accepts }: NodeStatus): Cause => {
+export const ownCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): Cause => {
+  const { name, state, failure, lastHeardAt, since, accepts } = node;
+  if (failure !== undefined) return { cause: [message('check.reason', { ...failure })], next: null };
   if (state !== 'down') return { cause: [], next: null };
   const params = { nodes: name, count: 1, sinceAt: new Date(lastHeardAt ?? since).toISOString() };
-  if (certainty.kind === 'certain')
-    return { cause: [message('suspicion.crashed')], next: message('next.restart', params) };
+  const next = restartStep(message('next.restart', params), [node], clusters);
+  if (isCrashed(node)) return { cause: [message('suspicion.crashed')], next };
   if (accepts === undefined) return { cause: [message('incident.nodes.silent', params)], next: null };
   return accepts
-    ? { cause: [message('cause.frozen', params)], next: message('next.restart', params) }
+    ? { cause: [message('cause.frozen', params)], next }
     : { cause: [message('cause.unreachable', params)], next: message('next.host', params) };
 };
 
 /** The part of a diagnosis that is about one node, without the other nodes that it lists. */
-const diagnosedCause = ({ id, name }: NodeStatus, clusters: readonly ClusterStatus[]): Cause => {
+const diagnosedCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): Cause => {
+  const { id, name } = node;
   const {
     news = [],
     next = null,
     nodes = [],
     withPlace = [],
+    restarts = [],
   } = clusters.find(({ diagnosis }) => diagnosis?.nodes.includes(id))?.diagnosis ?? {};
-  if (nodes.length === 1) return { cause: news, next };
   const own = (text: Text): Text[] => {
+    if (nodes.length === 1) return [text];
     if (!namesIn(text).includes(name)) return [];
     // The outage of a rack or zone counts all its nodes.
     return [withPlace.includes(id) ? text : { ...text, params: { ...text.params, nodes: name, count: 1 } }];
   };
-  return { cause: news.flatMap(own), next: (next && own(next)[0]) ?? null };
+  const step = (next && own(next)[0]) ?? null;
+  return {
+    cause: news.flatMap(own),
+    next: step && restartStep(step, restarts.includes(id) ? [node] : [], clusters),
+  };
 };
 
 /** What a node has stated or shown itself; null: nothing. */
-const directCause = ({ id, name }: NodeStatus, clusters: readonly ClusterStatus[]): Cause | null => {
+const directCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): Cause | null => {
+  const { id, name } = node;
   for (const cluster of clusters)
     for (const finding of findingsIn(cluster)) {
       const told = finding.subjects.includes(id) ? toldOf(finding, name) : null;
-      const own = { ...finding, subjects: [name], moreSubjects: 0 };
-      if (told !== null) return { cause: [told], next: nextStepFor(own, cluster) };
+      const own = { ...finding, subjects: [id], moreSubjects: 0 };
+      if (told !== null) return { cause: [told], next: nextStepFor(own, cluster, () => node) };
     }
   return null;
 };
@@ -70,13 +94,10 @@ export const nodeCause = (node: NodeStatus, clusters: readonly ClusterStatus[]):
   if (direct !== null) return direct;
   const diagnosed = diagnosedCause(node, clusters);
   // A process that waits for its dependency looks frozen, and recovers with it.
-  const isCrashed = node.state === 'down' && node.certainty.kind === 'certain' && node.failure === undefined;
-  const [step = null] = isCrashed ? [] : clusters.flatMap((cluster) => dependencyStep(cluster) ?? []);
-  if (node.failure !== undefined)
-    return { cause: [message('check.reason', { ...node.failure })], next: step ?? diagnosed.next };
-  const probed = probedCause(node);
+  const [step = null] = isCrashed(node) ? [] : clusters.flatMap((cluster) => dependencyStep(cluster) ?? []);
+  const probed = ownCause(node, clusters);
   return {
-    cause: diagnosed.cause.length > 0 ? diagnosed.cause : probed.cause,
+    cause: node.failure === undefined && diagnosed.cause.length > 0 ? diagnosed.cause : probed.cause,
     next: step ?? diagnosed.next ?? probed.next,
   };
 };

@@ -1,3 +1,4 @@
+import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import type { IncidentStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
@@ -6,7 +7,6 @@ import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { NodeLookup } from './cluster-summary.ts';
 import { failedWrites, lossTexts, outageTexts } from './past-harm.ts';
 import type { ClusterLookup } from './past-harm.ts';
 import { concise, subjectsOf } from './sentences.ts';

@@ -1,6 +1,6 @@
+import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
-import type { NodeLookup } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { pastSummary } from '#lib/diagnosis/summary/past-summary.ts';
 import type { IncidentStatus, Summary } from '#lib/events/projection.ts';
 

@@ -7,6 +7,6 @@ export const rules = [
     severity: 'critical',
     summary: '{{ $labels.node }} no longer takes part in Raft group 0.',
     description:
-      'It doesn’t learn of changes to tables and nodes any more. Its log says why. Restart it once that is solved.',
+      'It doesn’t learn of changes to tables and nodes any more. Its log says why. Restart it once that is solved, if `quorate ok-to-stop` allows it.',
   }),
 ];

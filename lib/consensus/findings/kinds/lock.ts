@@ -52,6 +52,7 @@ export const LOCK_FAULTS = {
     why: (_facts, { nodes }) => message('why.unfenced', { nodes }),
     alerts: ['NodeDown'],
     next: ({ nodes }) => message('next.fence', { nodes }),
+    withoutStop: ({ nodes }) => message('next.check-role', { nodes }),
   }),
   unpromotable: cause({
     meaning: 'Nobody holds the lock, and all replicas are too far behind to take it.',

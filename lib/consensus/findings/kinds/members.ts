@@ -77,6 +77,7 @@ export const MEMBER_FAULTS = {
     outlastsRestart: true,
     alerts: [MEMBER_DIVERGED],
     next: ({ nodes }) => message('next.diverged', { nodes }),
+    withoutStop: ({ nodes, count }) => message('next.diverged-needed', { nodes, count }),
   }),
   'data-disputed': cause({
     meaning: 'Members have applied the same log, but have different data, and no majority agrees.',

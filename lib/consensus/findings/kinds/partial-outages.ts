@@ -66,5 +66,6 @@ export const PARTIAL_OUTAGES = {
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
     next: ({ nodes, count }) => message('next.avoid-members', { nodes, count }),
+    withoutStop: ({ nodes, count, system }) => message('next.held-up', { nodes, count, system }),
   }),
 };

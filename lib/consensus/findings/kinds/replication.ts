@@ -34,6 +34,7 @@ export const REPLICATION_FAULTS = {
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
     next: ({ nodes }) => message('next.reinit', { nodes }),
+    withoutStop: ({ nodes }) => message('next.replication-log', { nodes }),
   }),
   stalled: cause({
     meaning: 'Writes are queued, but the commit index doesn’t advance.',

@@ -19,18 +19,19 @@ const WARNINGS = new Set([
   'replica',
   'replicas-differ',
   'task',
+  'clock',
   'metrics-copies',
 ]);
 
 const Trouble = ({ trouble: { id, kind, subject, reason } }: { trouble: StatusDto['troubles'][number] }) => {
   const t = useTranslations();
-  const { isEditor } = useRights();
-  const [isDismissing, setDismissing] = useState(false);
+  const { isEditor, isAdministrator } = useRights();
+  const [isEnding, setEnding] = useState(false);
   const isWarning = WARNINGS.has(kind);
-  const dismiss = (): void => {
-    setDismissing(true);
-    request('delete /api/troubles/{trouble}', { trouble: id }).catch((cause: unknown) => {
-      setDismissing(false);
+  const endBy = (change: Promise<unknown>): void => {
+    setEnding(true);
+    change.catch((cause: unknown) => {
+      setEnding(false);
       showFailure(cause);
     });
   };
@@ -43,8 +44,23 @@ const Trouble = ({ trouble: { id, kind, subject, reason } }: { trouble: StatusDt
         </b>{' '}
         {t(`trouble.${kind}.next`)} <span className="block text-12 text-ink-2">{reason}</span>
       </p>
-      {isEditor && (
-        <button type="button" className="btn" disabled={isDismissing} onClick={dismiss}>
+      {kind === 'clock' && isAdministrator && (
+        <button
+          type="button"
+          className="btn"
+          disabled={isEnding}
+          onClick={() => endBy(request('post /api/clock/confirm'))}
+        >
+          {t('trouble.confirm-clock')}
+        </button>
+      )}
+      {kind !== 'clock' && isEditor && (
+        <button
+          type="button"
+          className="btn"
+          disabled={isEnding}
+          onClick={() => endBy(request('delete /api/troubles/{trouble}', { trouble: id }))}
+        >
           {t('trouble.dismiss')}
         </button>
       )}

@@ -4,6 +4,7 @@ import { z } from 'zod';
 
 import { ROLES, SCOPES } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import type { Collection } from '#lib/storage/collection.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 
@@ -140,10 +141,11 @@ export class Store {
   /** Replaces lists within a transaction, and drops the sessions and invitations that have expired. */
   change(change: Partial<Content>): void {
     const { users, sessions, tokens, invitations } = { ...this.read(), ...change };
+    const now = retentionTime(this.#now());
     this.#users.replace(users);
-    this.#sessions.replace(sessions.filter(({ expiresAt }) => expiresAt > this.#now()));
+    this.#sessions.replace(sessions.filter(({ expiresAt }) => expiresAt > now));
     this.#tokens.replace(tokens);
-    this.#invitations.replace(invitations.filter(({ expiresAt }) => expiresAt > this.#now()));
+    this.#invitations.replace(invitations.filter(({ expiresAt }) => expiresAt > now));
   }
 
   /** The same for a login. It takes effect even if the disk fails, which is when people must get in. */

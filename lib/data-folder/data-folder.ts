@@ -8,12 +8,14 @@ import { TroubleBoard } from '#lib/runtime/trouble-board.ts';
 import { hearTroubles } from '#lib/runtime/troubles.ts';
 
 import { finishRestore } from './backup/replace.ts';
+import { ClockGuard } from './clock-guard.ts';
 import { assertKnownFormat } from './format.ts';
 import { Inventory } from './inventory.ts';
 
 /** The data folder as a whole, in the main thread. */
 export interface DataFolder {
   readonly troubles: Pick<TroubleBoard, 'list' | 'dismiss'>;
+  readonly clockGuard: Pick<ClockGuard, 'begin' | 'confirm'>;
   /** Locks it and stores its format, unless that is done. @throws Error if it must not be written */
   claim(): void;
   /** Says that files were moved on purpose. Call it in the same turn of the event loop. */
@@ -61,11 +63,13 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
     console.error(`quorate: ${file}: ${reason}`);
     board.add({ kind: 'damage', subject: file, reason, lastsMs: null });
   });
+  const clockGuard = new ClockGuard(clock, inventory.clock);
   let isClaimed = false;
   const claim = (isStopped = false): void => {
+    const trust = clockGuard.check(); // also while the disk fails
     lock ??= lockFolder(folder);
     board.save(); // first, because the inventory forgets what is missing
-    inventory.update(isStopped);
+    inventory.update(isStopped, trust);
     isClaimed = true;
   };
   const save = (isStopped = false): void => {
@@ -81,12 +85,21 @@ export const openDataFolder = (folder: string, clock: Clock): DataFolder => {
   const timer = setInterval(saveSoon, SAVE_MS).unref();
   return {
     troubles: board,
+    clockGuard: {
+      // It is stored at once, before data with a wrong time is.
+      begin: (storedUntil) => {
+        clockGuard.begin(storedUntil);
+        saveSoon();
+      },
+      confirm: () => clockGuard.confirm(),
+    },
     claim: () => (isClaimed ? undefined : claim()),
     forget: (names) => inventory.forget(names),
     close: () => {
       clearInterval(timer);
       closing.abort();
       save(true);
+      clockGuard.close();
       lock?.release();
     },
   };

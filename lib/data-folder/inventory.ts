@@ -23,6 +23,7 @@ const folderFile = z.object({
   files: z.array(z.string()).default([]),
   /** Those of logs and traces, in bytes. They come and go, so they are only listed while Quorate is stopped. */
   sizes: z.record(z.string(), z.number()).default({}),
+  clock: z.object({ at: z.number().min(0).max(8e15), gapMs: z.number(), waitedMs: z.number() }).optional(),
 });
 type Content = z.output<typeof folderFile>;
 
@@ -68,6 +69,11 @@ export class Inventory {
       }
   }
 
+  /** The trusted time, as it was last stored. */
+  get clock(): Content['clock'] {
+    return this.#stored?.clock;
+  }
+
   /** Stops expecting files that were moved on purpose. */
   forget(names: readonly string[]): void {
     this.#expected = this.#expected.filter((name) => !names.includes(name));
@@ -84,15 +90,15 @@ export class Inventory {
   }
 
   /**
-   * Reports the files that have gone since the last call, and stores the list with the format if it has changed.
+   * Reports the files that have gone since the last call, and stores the list with the format and the trusted time if one has changed.
    * @param isStopped whether nothing writes to the folder any more
    * @throws Error if the disk doesn't allow it
    */
-  update(isStopped = false): void {
+  update(isStopped = false, clock?: Content['clock']): void {
     this.#findMissing();
     const sized = isStopped ? journalledFiles(this.#folder) : [];
     const sizes = Object.fromEntries(sized.map((name) => [name, sizeOf(this.#at(name))]));
-    const next = { format: FORMAT, files: [...this.#expected], sizes };
+    const next = { format: FORMAT, files: [...this.#expected], sizes, ...(clock && { clock }) };
     if (isDeepStrictEqual(next, this.#stored) && existsSync(this.#at(FOLDER_FILE))) return;
     writeJsonFile(this.#at(FOLDER_FILE), next);
     this.#stored = next;

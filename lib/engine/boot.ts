@@ -331,6 +331,7 @@ export const startEngine = async (
     threads: threads.status,
     isTelemetryUnused: threads.isTelemetryUnused,
     troubles: dataFolder.troubles,
+    confirmClock: dataFolder.clockGuard.confirm,
     config: () => configStatusOf(configManager, current(), { listen: LISTEN, dataFolder: folder }),
     externalUrl: () => configManager.current().self.externalUrl,
     externalLabels: () => configManager.current().externalLabels,

@@ -109,6 +109,8 @@ export const createDataStorage = (options: DataStorageOptions) => {
       readonly reader: StateReader;
       /** When this monitor was last running; null if it never was. */
       readonly lastAliveAt: Ms | null;
+      /** The same by the stored data alone, so that it doesn't depend on today's clock. */
+      readonly storedUntil: Ms | null;
     } | null> => {
       await Promise.race([opened.promise, untilAborted(signal)]);
       if (signal.aborted) return null;
@@ -129,8 +131,12 @@ export const createDataStorage = (options: DataStorageOptions) => {
         }),
       );
       recordedSince = first ?? clock.wall();
-      // A standby's samples go on while nobody leads.
-      return { reader, lastAliveAt: Math.max(term?.ledUntil ?? samples.lastAt ?? 0, last ?? 0) || null };
+      return {
+        reader,
+        storedUntil: Math.max(samples.lastAt ?? 0, last ?? 0) || null,
+        // A standby's samples go on while nobody leads.
+        lastAliveAt: Math.max(term?.ledUntil ?? samples.lastAt ?? 0, last ?? 0) || null,
+      };
     },
     /** @param isReady whether everything that was read is in use */
     status: (isReady: boolean): Omit<DataStatus, 'scrapers' | 'canary'> => {

@@ -13,6 +13,7 @@ runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
     clock: systemClock,
     sites: () => main().sites(),
     troubles: () => main().troubles(),
+    noteStoredUntil: (at) => main().noteStoredUntil(at),
     flushKeys: () => main().flushKeys(),
     compare: (ruleFiles) => main().compare(ruleFiles),
     random: Math.random,

@@ -5,7 +5,7 @@ import { seriesOfRemovedNodes } from '#lib/detection/service/removed-nodes.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import { createServiceWatch } from '#lib/infrastructure/service/service-watch.ts';
 import { createHolds } from '#lib/maintenance/service/holds.ts';
-import type { Clock } from '#lib/model/time.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Trouble } from '#lib/model/trouble.ts';
 import type { Digests } from '#lib/replicas/digests.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
@@ -83,6 +83,8 @@ export interface DataOptions {
 export interface MainForData {
   sites(): readonly SiteFlags[];
   troubles(): readonly Trouble[];
+  /** Takes the time of the newest event or sample that was found at the start; null: there is none. */
+  noteStoredUntil(at: Ms | null): Promise<void>;
   /** Rejects unless the keys are stored. */
   flushKeys(): Promise<void>;
   /** Whether another replica has other rules or targets. */
@@ -115,6 +117,7 @@ interface Surroundings {
   readonly sites: () => Promise<readonly SiteFlags[]>;
   readonly troubles: () => Promise<readonly Trouble[]>;
   readonly compare: MainForData['compare'];
+  readonly noteStoredUntil: MainForData['noteStoredUntil'];
   readonly flushKeys: MainForData['flushKeys'];
   /** Whether the event loop of the main thread has run since the last call. */
   readonly hasMainRun: () => boolean;
@@ -276,7 +279,8 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
       return loaded;
     });
     if (recovered === null) return;
-    const { reader, lastAliveAt } = recovered;
+    const { reader, lastAliveAt, storedUntil } = recovered;
+    around.noteStoredUntil(storedUntil).catch(() => undefined); // only its answer can be late
     if (options.term !== undefined) await endRemovedNodes(options, samples, select, storage, clock);
     await repairAlertLog(log, events.projection(), await reader.alerts());
     await alerting.restore(reader, lastAliveAt === null ? 0 : Math.max(0, clock.wall() - lastAliveAt));

@@ -128,6 +128,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     sites: options.sites,
     compare: options.replicas.compare,
     troubles: () => options.dataFolder.troubles.list(),
+    noteStoredUntil: async (at) => options.dataFolder.clockGuard.begin(at),
     flushKeys: () => objects.flush(),
   };
   const forWatch: MainForWatch = { noteJobNodes: (nodes) => options.titles.noteNodes(nodes) };

@@ -12,6 +12,7 @@ export const TROUBLE_KINDS = [
   'replicas-differ',
   'metrics-store',
   'task',
+  'clock',
   'metrics-copies',
   'disk-low',
   'limit',

@@ -16,6 +16,7 @@ interface Shared {
   readonly limits: { readonly memoryBytes: number; readonly heapBytes: number; readonly openFiles: number };
   /** One for each resource and thread, so that what a dead thread held can be given back. */
   readonly counts: Int32Array;
+  readonly trustedTime: BigInt64Array;
   readonly thread: ThreadName;
 }
 
@@ -39,11 +40,14 @@ const shared: Shared = inherited ?? {
     openFiles: maxOpenFiles(),
   },
   counts: new Int32Array(new SharedArrayBuffer(4 * RESOURCES.length * THREADS.length)),
+  trustedTime: new BigInt64Array(new SharedArrayBuffer(BigInt64Array.BYTES_PER_ELEMENT)),
   thread: 'main',
 };
 setEnvironmentData(KEY, shared);
 
 export const MACHINE = shared.limits;
+/** The memory of `trusted-time.ts`. It is here because it must exist before the first thread does. */
+export const TRUSTED_TIME = shared.trustedTime;
 export const MEMORY = memoryPlan(MACHINE);
 
 const indexOf = (resource: Resource, thread: ThreadName): number =>

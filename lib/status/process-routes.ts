@@ -73,6 +73,12 @@ export const processRoutes = [
       });
     },
   }),
+  route('post /api/clock/confirm', {
+    summary:
+      'Confirm that the clock is right after a long gap. Data that is then past its retention is deleted',
+    access: 'administer',
+    handle: async () => live().confirmClock(),
+  }),
   route('post /-/reload', {
     summary: 'Read the configuration and its rule files again; fails if one of them is rejected',
     handle: () => {

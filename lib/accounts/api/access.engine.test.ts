@@ -87,6 +87,7 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'post /api/v2/alerts',
   ],
   administer: [
+    'post /api/clock/confirm',
     'get /api/users',
     'post /api/users',
     'put /api/users/{user}',

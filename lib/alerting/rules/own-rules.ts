@@ -48,6 +48,13 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
     summary: (task) => `A background task of Quorate keeps failing: ${task}.`,
     advice: 'Quorate keeps trying. The alert resolves when the task succeeds.',
   },
+  clock: {
+    name: 'MonitorClockJumped',
+    severity: 'warning',
+    summary: () => 'Quorate’s clock has jumped, or Quorate was stopped for days.',
+    advice:
+      'Correct the clock, or confirm it in the notice on any page. Quorate trusts it by itself after a week.',
+  },
   damage: {
     name: 'MonitorDataDamaged',
     severity: 'critical',

@@ -9,6 +9,8 @@ export interface DataFolderServices extends ServerServices {
   readonly backups: Backups;
   /** What is wrong with Quorate itself. */
   readonly troubles: DataFolder['troubles'];
+  /** Ends the wait of deletion by age after a gap. */
+  confirmClock(): void;
 }
 
 export const live = runningServices<DataFolderServices>;

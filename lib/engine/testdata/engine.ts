@@ -670,6 +670,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     }),
     phi: async () => [],
   },
+  confirmClock: () => undefined,
   troubles: {
     list: () => [],
     dismiss: () => undefined,

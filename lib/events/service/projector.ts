@@ -3,6 +3,7 @@ import { apply, liveProjection } from '#lib/events/reduce.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { latestPlausibleTime } from '#lib/runtime/trusted-time.ts';
 import type { Checkpoint, StateReader } from '#lib/storage/state/state-store.ts';
 
 const CHECKPOINT_EVENTS = 500;
@@ -81,6 +82,8 @@ export const createEventProjector = (reader: Pick<StateReader, 'checkpointBefore
       )
         return { events, checkpoint: null };
       sinceCheckpoint = 0;
+      // Events are deleted up to a checkpoint, so one event with a wrong year would keep all later ones until then.
+      lastAt = Math.min(lastAt, latestPlausibleTime(Date.now()));
       return {
         events,
         checkpoint: { eventId: lastId, at: lastAt, projection: projectionToJson(projection) },

@@ -15,6 +15,7 @@ import { requestBytes } from '#lib/runtime/network/request-once.ts';
 import { retryAfterMs, retryDelayMs } from '#lib/runtime/network/retry.ts';
 import { taskFailed } from '#lib/runtime/task-failures.ts';
 import { limitReached } from '#lib/runtime/troubles.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 
 import { Spool } from '../spool.ts';
 
@@ -256,7 +257,7 @@ export const createForwarder = <Item, Type extends string>(
     const folders = new Set(next.map(folderOf));
     for (const name of await readdir(folder).catch(() => [])) {
       const spool = path.join(folder, name);
-      const isOld = options.clock.wall() - (await stat(spool)).mtimeMs > REMOVED_MS;
+      const isOld = retentionTime(options.clock.wall()) - (await stat(spool)).mtimeMs > REMOVED_MS;
       if (isOld && !folders.has(name)) await rm(spool, { recursive: true, force: true });
     }
     senders = await Promise.all(

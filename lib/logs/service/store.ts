@@ -11,6 +11,7 @@ import { isExhausted, orIfMissing } from '#lib/runtime/file-errors.ts';
 import { keepAside, setAside, tryAside } from '#lib/runtime/set-aside.ts';
 import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import { writeFailed } from '#lib/runtime/troubles.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import { toVerify } from '#lib/storage/files.ts';
 import { createDamages } from '#lib/storage/damages.ts';
 import { openJournal } from '#lib/storage/journal-file.ts';
@@ -36,7 +37,8 @@ export interface StoreOptions {
 }
 
 const RETRY_MS: Ms = 10_000;
-const MAX_TIMER_MS = 2 ** 31 - 1;
+/** The longest time between two searches for old lines. A timer doesn't notice a step of the clock. */
+const RETAIN_MS = 3_600_000;
 /** Lines that wait for the disk. If there are more, senders must wait. */
 const MAX_WAITING_BYTES = 64 * 1024 * 1024;
 
@@ -244,7 +246,7 @@ export class LogStore {
   async #deleteOld(): Promise<void> {
     const { clock, limits } = this.#options;
     const { retentionMs, maxBytes } = limits();
-    const oldest = this.oldest;
+    const oldest = (retentionTime(clock.wall()) - retentionMs) * 1000;
     let size = this.diskBytes;
     const deleted = new Set<Segment>();
     for (const segment of this.#segments.toSorted((a, b) => a.to - b.to)) {
@@ -256,14 +258,14 @@ export class LogStore {
     for (const { path: file } of deleted) await rm(file, { force: true });
     clearTimeout(this.#expiry);
     if (this.#segments.length === 0) return;
-    const next = Math.min(...this.#segments.map(({ to }) => to)) / 1000 + retentionMs - clock.wall();
+    const next = (Math.min(...this.#segments.map(({ to }) => to)) - oldest) / 1000;
     this.#expiry = globalThis
       .setTimeout(
         () =>
           void this.#deleteOld().catch((cause: unknown) =>
             taskFailed('deleting old log lines', cause, RARE_TASK),
           ),
-        Math.min(MAX_TIMER_MS, Math.max(1000, next)),
+        Math.min(RETAIN_MS, Math.max(1000, next)),
       )
       .unref();
   }

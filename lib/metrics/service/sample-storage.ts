@@ -6,6 +6,7 @@ import type { Remote } from '#lib/runtime/rpc.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 import { reportFailureOf } from '#lib/runtime/task-failures.ts';
 import { reportTrouble, writeFailed } from '#lib/runtime/troubles.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 
 import type { MetricsConfig } from '../config/config.ts';
 import type { SampleStorePeer } from '../storage/store-peer.ts';
@@ -56,7 +57,7 @@ export const createSampleStorage = (
   timed: (write: Promise<void>) => Promise<void>,
 ): SampleStorage => {
   let disk = { freeBytes: 0, bytes: 0 };
-  let retainedAt: Ms = 0;
+  let retainedAt: Ms = -Infinity;
   const commitSamples = (): Promise<void> => timed(samples.commit(store()));
 
   const measure = async (): Promise<void> => {
@@ -91,8 +92,8 @@ export const createSampleStorage = (
     freeBytes: disk.bytes === 0 ? Number.POSITIVE_INFINITY : disk.freeBytes, // not every disk can be measured
   });
   const retain = async (): Promise<void> => {
-    const now = clock.wall();
-    if (now - retainedAt < RETAIN_MS) return;
+    const now = retentionTime(clock.wall());
+    if (Math.abs(now - retainedAt) < RETAIN_MS) return;
     retainedAt = now;
     const { retentionMs, samplesMs, thinnedMs } = config().storage;
     await store().retain(now - retentionMs, {

@@ -40,6 +40,7 @@ export const RUNBOOKS = [
   'LoginRefused',
   'MonitorDiskFailing',
   'MonitorDiskAlmostFull',
+  'MonitorClockJumped',
   'MonitorDatabaseUnreachable',
   'MonitorReplicaMissing',
   'MonitorReplicasDiffer',

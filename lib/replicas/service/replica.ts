@@ -78,8 +78,13 @@ const LOAD_MS: Ms = 120_000;
 /** A database that went back in time lacks the record of sent messages, so for this long all say that they may repeat. */
 const REPEATS_MS: Ms = 600_000;
 
-/** Troubles that a standby doesn't pass on, since the leader finds them itself. */
-const SEEN_BY_LEADER: ReadonlySet<Trouble['kind']> = new Set(['database', 'replica', 'metrics-copies']);
+/** Troubles that a standby doesn't pass on, since the leader finds them itself. Only the leader's clock can be confirmed. */
+const SEEN_BY_LEADER: ReadonlySet<Trouble['kind']> = new Set([
+  'database',
+  'replica',
+  'metrics-copies',
+  'clock',
+]);
 
 const ROLE_TEXTS = {
   leader: 'this replica is the leader',

@@ -8,6 +8,7 @@ import { pause } from '#lib/runtime/clock.ts';
 import { OpenFiles } from '#lib/runtime/open-files.ts';
 import { RARE_TASK, taskFailed } from '#lib/runtime/task-failures.ts';
 import { writeFailed } from '#lib/runtime/troubles.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import { untilAborted } from '#lib/runtime/until-aborted.ts';
 import { createDamages } from '#lib/storage/damages.ts';
 
@@ -202,7 +203,8 @@ export const createSpanStore = ({
     }
   };
 
-  const retain = (state: SpanFolder): Promise<void> => deleteOld(state, files, limits(), clock.wall());
+  const retain = (state: SpanFolder): Promise<void> =>
+    deleteOld(state, files, limits(), retentionTime(clock.wall()));
 
   /** The memory of the spans that aren't in a table yet, because their requests are being written. */
   let arrivingBytes = 0;

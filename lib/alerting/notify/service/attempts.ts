@@ -3,6 +3,7 @@ import type { EventDraft } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { retryDelayMs } from '#lib/runtime/network/retry.ts';
 import type { TaskTiming } from '#lib/runtime/task-failures.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import type { Attempt, OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Posted } from './delivery.ts';
@@ -27,7 +28,7 @@ export const attemptOf = (
   const attempts = row.attempts + 1;
   const base = { key: row.key, attempts, lastError: posted.error };
   if (posted.error === null) return { ...base, state: 'sent', nextAt: at, settledAt: at };
-  if (isLast || !isPassing(posted) || at - row.createdAt >= GIVE_UP_MS)
+  if (isLast || !isPassing(posted) || retentionTime(at) - row.createdAt >= GIVE_UP_MS)
     return { ...base, state: 'failed', nextAt: at, settledAt: at };
   const requestedMs = Math.min(BACK_OFF.maxMs, posted.retryAfterMs ?? 0);
   const nextAt = at + retryDelayMs(BACK_OFF, attempts, { requestedMs, jitter: random });

@@ -15,6 +15,7 @@ import { matcherText } from '#lib/model/series/matcher-text.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { reportFailureOf } from '#lib/runtime/task-failures.ts';
+import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { StateChange, StateReader, Version } from '#lib/storage/state/state-store.ts';
 import { createVersionedRepository } from '#lib/storage/versioned-repository.ts';
@@ -109,7 +110,7 @@ const checkSpan = ({ startsAt, endsAt }: SilenceDraft, at: Ms): void => {
 };
 
 const isOld = ({ draft }: Version<SilenceDraft>, at: Ms): boolean =>
-  draft.endsAt + SILENCE_RETENTION_MS <= at && !isOverdue(draft, at);
+  draft.endsAt + SILENCE_RETENTION_MS <= retentionTime(at) && !isOverdue(draft, at);
 
 const selectedBy = (
   matchers: readonly LabelMatcher[],

@@ -54,6 +54,11 @@ export const authKeys = z.strictObject({
         .optional()
         .describe('How the secret is sent to the provider. By default in a header, if it offers that.'),
       scopes: z.array(text).default(['openid', 'profile', 'email']),
+      trust_unverified_email: flag
+        .default(false)
+        .describe(
+          'Whether the claim `email` gives a role without `email_verified: true`. Set it only if users can’t choose their addresses.',
+        ),
       end_session: flag
         .default(true)
         .describe('Whether a logout also ends the session at the provider, if it offers that.'),
@@ -98,6 +103,7 @@ export interface OidcSettings {
   readonly endsSession: boolean;
   /** Null: the provider's own page. */
   readonly afterLogoutUrl: string | null;
+  readonly trustsUnverifiedEmail: boolean;
   /** The claims that decide about roles. */
   readonly claims: readonly string[];
   /** Their values that give a role. */
@@ -137,6 +143,11 @@ export const authConfig = (
 ): AuthConfig => {
   const oidc = from?.oidc;
   const { claim, editor_of: editorsByCluster, ...roles } = oidc?.roles ?? NO_ROLES;
+  if (oidc?.trust_unverified_email === true && ![claim].flat().includes('email'))
+    access.report(
+      ['auth', 'oidc', 'trust_unverified_email'],
+      'trust_unverified_email needs email in roles.claim',
+    );
   if (oidc?.post_logout_redirect_uri !== undefined && !oidc.end_session)
     access.report(
       ['auth', 'oidc', 'post_logout_redirect_uri'],
@@ -176,6 +187,7 @@ export const authConfig = (
             // Without any rule for roles, everybody whom the provider knows may read.
             defaultRole: oidc.default_role ?? (oidc.roles === undefined ? 'viewer' : null),
             claims: [claim].flat(),
+            trustsUnverifiedEmail: oidc.trust_unverified_email,
             roles,
             editorsByCluster,
           },

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { createAccessReader } from '#lib/config/access.ts';
 
 import { authConfig, authKeys } from '../config/keys.ts';
-import { isComplete, NoRoleError, userOf } from './claims.ts';
+import { isComplete, NoRoleError, userOf, withUserInfo } from './claims.ts';
 
 const settingsOf = (keys: object) =>
   authConfig(
@@ -27,12 +27,35 @@ test('several claims give roles together, but an address only if it is verified'
   const ada = { email: 'ada@example.com', email_verified: true, hd: 'example.com' };
   assert.equal(logIn(GOOGLE, ada).user.role, 'administrator');
   assert.equal(logIn(GOOGLE, { ...ada, email: 'ben@example.com' }).user.role, 'viewer');
-  for (const verified of [false, 'false']) {
+  for (const verified of [false, 'false', undefined, null, '']) {
     const { user, warning } = logIn(GOOGLE, { ...ada, email_verified: verified });
     assert.equal(user.role, 'viewer');
     assert.match(warning ?? '', /hasn’t verified the email/);
   }
-  assert.throws(() => logIn(GOOGLE, { email: 'eve@gmail.example' }), /no claim "hd".*none of the email/);
+  assert.throws(
+    () => logIn(GOOGLE, { email: 'eve@gmail.example', email_verified: 'true' }),
+    /no claim "hd".*none of the email/,
+  );
+});
+
+test('an operator can trust addresses that aren’t verified', () => {
+  const ada = { email: 'ada@example.com' };
+  assert.throws(() => logIn(GOOGLE, ada), /set auth.oidc.trust_unverified_email/);
+  assert.equal(logIn({ ...GOOGLE, trust_unverified_email: true }, ada).user.role, 'administrator');
+  assert.throws(() => settingsOf({ ...GROUPS, trust_unverified_email: true }), /needs email in roles.claim/);
+});
+
+test('UserInfo is asked whether an address is verified, and its own address needs its own flag', () => {
+  const token = { sub: '1', preferred_username: 'ada', hd: 'example.com', email: 'ada@example.com' };
+  const roleWith = (own: object, more: Record<string, unknown>) =>
+    logIn(GOOGLE, withUserInfo({ ...token, ...own }, more)).user.role;
+  assert.equal(isComplete(settingsOf(GOOGLE), token), false);
+  assert.equal(roleWith({}, { email: token.email, email_verified: true }), 'administrator');
+  assert.equal(roleWith({ email_verified: true }, { email: token.email }), 'administrator');
+  assert.equal(
+    roleWith({ email: 'ben@example.com', email_verified: true }, { email: token.email }),
+    'viewer',
+  );
 });
 
 test('groups that the provider left out, or that couldn’t be read, are unknown and not absent', () => {

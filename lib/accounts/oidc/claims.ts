@@ -59,8 +59,18 @@ const claimAt = (claims: unknown, path: string): unknown => {
 const hasRules = ({ roles, editorsByCluster }: OidcSettings): boolean =>
   [...Object.values(roles), ...Object.values(editorsByCluster)].some((values) => values.length > 0);
 
-const missingRoleClaims = (settings: OidcSettings, claims: Claims): string[] =>
-  hasRules(settings) ? settings.claims.filter((name) => claimAt(claims, name) === undefined) : [];
+const missingRoleClaims = (settings: OidcSettings, claims: Claims): string[] => {
+  const flags =
+    settings.claims.includes('email') && !settings.trustsUnverifiedEmail ? ['email_verified'] : [];
+  const needed = hasRules(settings) ? [...settings.claims, ...flags] : [];
+  return needed.filter((name) => claimAt(claims, name) === undefined);
+};
+
+/** Adds the claims of UserInfo to those of an ID token. `email_verified` only counts for the address that it came with. */
+export const withUserInfo = (claims: Profile['claims'], more: Claims): Profile['claims'] => {
+  const { email_verified: _verified, ...others } = claims;
+  return { ...((more.email ?? claims.email) === claims.email ? claims : others), ...more };
+};
 
 /** Whether an ID token has the user's name and all that decides about their role. */
 export const isComplete = (settings: OidcSettings, claims: Claims): boolean =>
@@ -73,14 +83,19 @@ const nameOf = (claims: Claims): string =>
     .find((value) => value !== '')
     ?.slice(0, MAX_NAME) ?? '';
 
-/** Some providers let users enter any address. Some write the flag as a text. */
-const isUnverified = (claims: Claims, name: string): boolean =>
-  name === 'email' && String(claims.email_verified) === 'false';
+/** Some providers let users enter any address, and don't say so. Some write the flag as a text. */
+const isUnverified = (settings: OidcSettings, claims: Claims, name: string): boolean =>
+  name === 'email' &&
+  claims.email !== undefined &&
+  !settings.trustsUnverifiedEmail &&
+  String(claims.email_verified) !== 'true';
 
 /** The highest role that the user's claims give; null: they give none. */
 const roleOf = (settings: OidcSettings, claims: Claims): Pick<ExternalUser, 'role' | 'editorOf'> | null => {
   const { roles, editorsByCluster, defaultRole } = settings;
-  const values = settings.claims.flatMap((name) => (isUnverified(claims, name) ? [] : claimAt(claims, name)));
+  const values = settings.claims.flatMap((name) =>
+    isUnverified(settings, claims, name) ? [] : claimAt(claims, name),
+  );
   const hasAny = (wanted: readonly string[]): boolean => wanted.some((value) => values.includes(value));
   const clusters = Object.entries(editorsByCluster).flatMap(([cluster, wanted]) =>
     hasAny(wanted) ? cluster : [],
@@ -109,8 +124,8 @@ const whyNoRole = (settings: OidcSettings, claims: Claims, name: string): string
   const found = claimAt(claims, name);
   if (found === undefined)
     return `the provider sent no claim "${name}" for ${nameOf(claims)}, only ${JSON.stringify(Object.keys(claims))}; either this user has no value for it, or the provider doesn’t send it for the scopes "${settings.scopes.join(' ')}"`;
-  return isUnverified(claims, name)
-    ? `the provider hasn’t verified the email of ${nameOf(claims)}, so it gives no role`
+  return isUnverified(settings, claims, name)
+    ? `the provider hasn’t verified the email of ${nameOf(claims)}, so it gives no role; if users can’t choose their addresses there, set auth.oidc.trust_unverified_email: true`
     : `auth.oidc.roles has none of the ${name} of ${nameOf(claims)}: ${JSON.stringify(found).slice(0, MAX_LOGGED)}`;
 };
 
@@ -133,7 +148,7 @@ export const userOf = (
       settings.claims.map((each) => whyNoRole(settings, claims, each)).join('; '),
     );
   const isNameKnown = userInfoFailure === null || claims.preferred_username !== undefined;
-  const ignored = settings.claims.find((each) => isUnverified(claims, each));
+  const ignored = settings.claims.find((each) => isUnverified(settings, claims, each));
   const doubt = unknown ?? (ignored === undefined ? userInfoFailure : whyNoRole(settings, claims, ignored));
   return {
     user: { identity, name, isNameKnown, ...roles, isRoleGiven: hasRules(settings) },

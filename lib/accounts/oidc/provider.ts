@@ -23,14 +23,13 @@ import { proxyFor } from '#lib/runtime/network/proxy.ts';
 import { fetchWith, withClient } from '#lib/runtime/network/request-once.ts';
 
 import type { OidcSettings } from '../config/keys.ts';
-import { isComplete } from './claims.ts';
+import { isComplete, withUserInfo } from './claims.ts';
 import type { Profile } from './claims.ts';
 import { reasonOf } from './failure.ts';
+import { logoutParams } from './logout.ts';
 
 const REQUEST_MS: Ms = 10_000;
 const MAX_RESPONSE_BYTES = 1 << 20;
-/** Servers refuse long addresses, and a token with many groups has several kilobytes. */
-const MAX_HINT_LENGTH = 6000;
 
 /** What ties the provider's answer to one login. */
 export interface Attempt {
@@ -130,20 +129,15 @@ export const discoverProvider = async (connector: Pick<Connector, 'client'>, set
         await userInfoRequest(server, us, accessToken, options),
       ),
     ).then(
-      (more) => ({ ...profile, claims: { ...claims, ...more } }),
+      (more) => ({ ...profile, claims: withUserInfo(claims, more) }),
       (cause: unknown) => ({ ...profile, userInfoFailure: messageOf(cause) }),
     );
   };
 
-  /** OpenID Connect RP-Initiated Logout 1.0, section 2. */
-  const logoutUrl = (idToken = ''): string | null =>
-    settings.endsSession
-      ? pageOf(server.end_session_endpoint, {
-          client_id: clientId,
-          id_token_hint: idToken.length > MAX_HINT_LENGTH ? null : idToken,
-          post_logout_redirect_uri: settings.afterLogoutUrl,
-        })
-      : null;
+  const logoutUrl = (idToken = ''): string | null => {
+    const params = logoutParams(settings, server.issuer, idToken);
+    return params && pageOf(server.end_session_endpoint, params);
+  };
 
   return {
     /** Where the user logs in. */

@@ -1,5 +1,7 @@
 import { messageOf } from '#lib/model/message-of.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { runAfter } from '#lib/runtime/clock.ts';
 
 import type { DiscoveredGroup, DiscoveryContext } from './discovery.ts';
 
@@ -12,20 +14,18 @@ export const poll = (
   read: (timeout: AbortSignal, report: (error: string) => void) => Promise<readonly DiscoveredGroup[]>,
   { found, failed, signal }: Pick<DiscoveryContext, 'found' | 'failed' | 'signal'>,
 ): void => {
-  let timer: NodeJS.Timeout | null = null;
   const once = async (): Promise<void> => {
     try {
       const errors: string[] = [];
       const groups = await read(
-        AbortSignal.any([signal, AbortSignal.timeout(Math.max(intervalMs, 10_000))]),
+        AbortSignal.any([signal, AbortSignal.timeout(Math.max(timerMs(intervalMs), 10_000))]),
         (error) => errors.push(error),
       );
       if (!signal.aborted) found(groups, errors.sort());
     } catch (cause) {
       if (!signal.aborted) failed(messageOf(cause));
     }
-    if (!signal.aborted) timer = setTimeout(() => void once(), intervalMs).unref();
+    runAfter(intervalMs, () => void once(), signal);
   };
-  signal.addEventListener('abort', () => timer !== null && clearTimeout(timer), { once: true });
   void once();
 };

@@ -67,3 +67,9 @@ export const parseInstant = (text: string): Ms | null => {
   const at = Date.parse(text);
   return Number.isNaN(at) ? null : at;
 };
+
+/** Timers count in 32 bits, and fire at once after a longer delay than about 24.8 days. */
+export const MAX_TIMER_MS: Ms = 24 * 86_400_000;
+
+/** A timeout that a user has chosen, as far as a timer can wait for it. */
+export const timerMs = (ms: Ms): Ms => Math.min(ms, MAX_TIMER_MS);

@@ -1,4 +1,5 @@
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { OverdueRequests } from '#lib/runtime/network/overdue-requests.ts';
 
@@ -57,7 +58,7 @@ class Request implements Flight {
   /** After a stall of this thread, responses that have arrived are read first. */
   expireIn(ms: Ms): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => setImmediate(() => this.expire()), Math.ceil(ms));
+    this.timer = setTimeout(() => setImmediate(() => this.expire()), Math.ceil(timerMs(ms)));
   }
 
   abort(): void {

@@ -1,4 +1,5 @@
 import type { ProbeAnswer, RequestKind } from '#lib/model/targets/probe.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
 import type { MemberQueue, QueuedRequest } from './member-queue.ts';
@@ -165,7 +166,7 @@ export class QueuedProber implements Prober, Flight {
       if (request === this.#request) this.expire();
     };
     clearTimeout(request.timer);
-    request.timer = setTimeout(() => setImmediate(expire), Math.ceil(ms)).unref();
+    request.timer = setTimeout(() => setImmediate(expire), Math.ceil(timerMs(ms))).unref();
   }
 
   #keep(request: Request): void {

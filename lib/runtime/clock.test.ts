@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { pause, togetherMs } from './clock.ts';
+import { pause, runAfter, togetherMs } from './clock.ts';
 
 test('loops that began at different times continue together, and none runs twice in its interval', () => {
   assert.deepEqual(
@@ -22,4 +22,19 @@ test('pauses that share a timer all end with their signal, and not with another'
   assert.deepEqual(ended, []);
   other.abort();
   await last;
+});
+
+test('work waits for longer than one timer can, and can be canceled meanwhile', (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const dayMs = 86_400_000;
+  const canceled = new AbortController();
+  const days: number[] = [];
+  let day = 0;
+  for (const { signal } of [new AbortController(), canceled])
+    runAfter(60 * dayMs, () => days.push(day), signal);
+  for (day = 1; day < 100; day += 1) {
+    t.mock.timers.tick(dayMs);
+    if (day === 30) canceled.abort();
+  }
+  assert.deepEqual(days, [60]);
 });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { MAX_TIMER_MS, timerMs } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
 /** Looking up the global, or in the build an import from Node.js, takes as long as reading the clock. */
@@ -19,6 +20,10 @@ const latest = new WeakMap<AbortSignal, { readonly until: Ms; readonly ended: Pr
 
 /** Resolves after about this time, or as soon as the signal aborts. */
 export const pause = (ms: Ms, signal: AbortSignal): Promise<void> => {
+  if (ms > MAX_TIMER_MS)
+    return pause(MAX_TIMER_MS, signal).then(() =>
+      signal.aborted ? undefined : pause(ms - MAX_TIMER_MS, signal),
+    );
   const wall = Date.now();
   const until = wall + togetherMs(ms, wall);
   const known = latest.get(signal);
@@ -29,6 +34,18 @@ export const pause = (ms: Ms, signal: AbortSignal): Promise<void> => {
     .finally(() => latest.get(signal)?.ended === ended && latest.delete(signal));
   if (ms >= SECOND_MS) latest.set(signal, { until, ended });
   return ended;
+};
+
+/** Does some work after a delay of any length, unless the signal aborts. It doesn't keep the process alive. */
+export const runAfter = (ms: Ms, work: () => void, signal: AbortSignal): void => {
+  if (signal.aborted) return;
+  const cancel = (): void => clearTimeout(timer);
+  const timer = setTimeout(() => {
+    signal.removeEventListener('abort', cancel);
+    if (ms > MAX_TIMER_MS) runAfter(ms - MAX_TIMER_MS, work, signal);
+    else work();
+  }, timerMs(ms)).unref();
+  signal.addEventListener('abort', cancel, { once: true });
 };
 
 const NEVER_NOTIFIED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));

@@ -3,6 +3,8 @@ import path from 'node:path';
 
 import type { Ms } from '#lib/model/time.ts';
 
+import { runAfter } from './clock.ts';
+
 const SETTLE_MS = 200;
 /** Kubernetes changes all files of a ConfigMap, Secret or service account at once, by replacing this link. */
 const KUBERNETES_LINK = '..data';
@@ -41,14 +43,11 @@ export const watchFiles = (
       // The folder doesn't exist yet. Changes are detected at the refresh interval.
     }
   }
-  const timer = refreshMs === null ? null : setInterval(onChange, refreshMs);
-  timer?.unref();
-  signal.addEventListener(
-    'abort',
-    () => {
-      if (timer !== null) clearInterval(timer);
-      if (settle !== null) clearTimeout(settle);
-    },
-    { once: true },
-  );
+  signal.addEventListener('abort', () => settle !== null && clearTimeout(settle), { once: true });
+  if (refreshMs === null) return;
+  const refresh = (): void => {
+    runAfter(refreshMs, refresh, signal);
+    onChange();
+  };
+  runAfter(refreshMs, refresh, signal);
 };

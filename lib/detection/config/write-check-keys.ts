@@ -5,6 +5,7 @@ import type { AccessReader, Path } from '#lib/config/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { WriteCheck } from '#lib/model/targets/client-check.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
+import { timerMs } from '#lib/model/time.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
@@ -79,7 +80,7 @@ export const writeCheckOf = (
   };
   return {
     intervalMs: interval,
-    timeoutMs: timeout,
+    timeoutMs: timerMs(timeout),
     slowMs,
     address,
     access: withSaslMechanism(access, keys.sasl_mechanism, system, at, reader),

@@ -5,6 +5,7 @@ import type { buildConnector, Dispatcher } from 'undici';
 
 import { tlsOptions } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { createCertificates } from './certificates.ts';
@@ -60,7 +61,7 @@ export const createHttpClients = ({ connect, lookup, errorOf, certificates }: Wa
         ...options,
         connect: connect(
           {
-            timeout: keepAlive.connectTimeout ?? 0,
+            timeout: timerMs(keepAlive.connectTimeout ?? 0),
             ...(socketPath === undefined ? {} : { socketPath }),
             ...(origin.startsWith('https:') ? secureOptions(access) : tlsOptions(access)),
           },

@@ -1,5 +1,6 @@
 import type { Agent, Dispatcher } from 'undici';
 
+import { timerMs } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 interface Outgoing {
@@ -28,7 +29,7 @@ export const requestStream = (
   client: Dispatcher,
   { url, headers, timeoutMs, signal, ...rest }: Outgoing,
 ): Promise<Dispatcher.ResponseData> => {
-  const late = timeoutMs === undefined ? null : AbortSignal.timeout(timeoutMs);
+  const late = timeoutMs === undefined ? null : AbortSignal.timeout(timerMs(timeoutMs));
   return client.request({
     ...rest,
     origin: url.origin,

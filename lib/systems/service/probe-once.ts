@@ -1,5 +1,6 @@
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createProber } from './probers.ts';
@@ -15,7 +16,7 @@ export const probeOnce = async (
   const prober = create(target, { ...options, onReset: () => undefined });
   const { promise, resolve } = Promise.withResolvers<ProbeAnswer>();
   const flight = prober.probe(false, resolve);
-  const timer = setTimeout(() => flight.expire(), timeoutMs);
+  const timer = setTimeout(() => flight.expire(), timerMs(timeoutMs));
   const answer = await promise;
   clearTimeout(timer);
   prober.close();

@@ -7,6 +7,7 @@ import type { PushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
 import { SettingError } from '#lib/alerting/receivers/writer.ts';
 import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import { messageOf } from '#lib/model/message-of.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
@@ -68,7 +69,7 @@ export const createNotificationSender = (connector = createConnector(), pushKeys
       Date.now(),
       delivery.dedupKey,
     );
-    const either = AbortSignal.any([signal, AbortSignal.timeout(delivery.timeoutMs)]);
+    const either = AbortSignal.any([signal, AbortSignal.timeout(timerMs(delivery.timeoutMs))]);
     if ('mail' in request) return sendMail(request, delivery, either);
     const submit: Submit = async (change) => {
       const post = (usual: HttpRequest) => exchange({ ...usual, ...change?.(usual) }, delivery, either);

@@ -13,11 +13,11 @@ import { stoppableIn } from './stoppable.ts';
 import { ask } from './testdata/stops.ts';
 
 const STOPS = /(?:Next:|[.,]|then|and|you) (?:stop|restart|rebuild) (?!no|a master)|reinit/i;
-const addressOf = (member) => `10.77.0.${member.slice(1)}:3306`;
+const addressOf = (member: string) => `10.77.0.${member.slice(1)}:3306`;
 
 /** What the cluster, its diagnosis and its nodes advise at the end, and what ok-to-stop says of the failing members. */
-const adviceFor = ({ slow = [], frozen = [], killed = [] }) => {
-  let last;
+const adviceFor = ({ slow = [], frozen = [], killed = [] }: Record<string, string[]>) => {
+  let last: { steps: string[]; why: string; answer: string; besideMaintenance: string[] } | undefined;
   simulate(galera, {
     port: 3306,
     endMs: 30_000,
@@ -44,15 +44,15 @@ const adviceFor = ({ slow = [], frozen = [], killed = [] }) => {
         weight: 1,
         members: members.map(addressOf),
         position: '5',
-        alarms: [],
+        alarms: tMs > 5000 && slow.length > 1 ? ['flow control'] : [],
       };
       return { body: JSON.stringify(status) };
     },
     inspect: (state, at, tMs) => {
       if (tMs < 29_000) return;
       const { clusters, nodes } = state.projection();
-      const cluster = clusters.get('simulated');
-      const nodeOf = (id) => nodes.get(id);
+      const cluster = clusters.get('simulated') ?? assert.fail();
+      const nodeOf = (id: string) => nodes.get(id) ?? assert.fail();
       const steps = [
         clusterSummary(cluster, nodeOf),
         currentDiagnosis(cluster, nodeOf),
@@ -60,24 +60,31 @@ const adviceFor = ({ slow = [], frozen = [], killed = [] }) => {
       ].flatMap((each) => (each?.next ? renderText(each.next, 'en') : []));
       last = {
         steps,
+        why: renderText(cluster.why ?? cluster.sentence, 'en'),
         answer: ask(state, at, { node: [...slow, ...frozen, ...killed] }).answer,
-        besideMaintenance: stoppableIn(state, state.groups.get('simulated'), new Set(['n1']), at),
+        besideMaintenance: stoppableIn(
+          state,
+          state.groups.get('simulated') ?? assert.fail(),
+          new Set(['n1']),
+          at,
+        ),
       };
     },
   });
-  return last;
+  return last ?? assert.fail();
 };
 
 test('members that hold up requests aren’t stopped if the cluster needs them', () => {
-  const { steps, answer } = adviceFor({ slow: ['n2', 'n3'] });
+  const { steps, why, answer } = adviceFor({ slow: ['n2', 'n3'] });
+  assert.match(why, /^n2, n3 are slow to apply.*flow control/);
   assert.equal(answer, 'no');
-  assert.match(steps[0], /SHOW PROCESSLIST on n2, n3.*Keep them running/);
+  assert.match(steps[0] ?? '', /SHOW PROCESSLIST on n2, n3.*Keep them running/);
 });
 
 test('one such member may stop, unless another one is in maintenance', () => {
   const { steps, answer, besideMaintenance } = adviceFor({ slow: ['n3'] });
   assert.equal(answer, 'yes');
-  assert.match(steps[0], /^Next: stop n3/);
+  assert.match(steps[0] ?? '', /^Next: stop n3/);
   assert.deepEqual(besideMaintenance, []);
 });
 
@@ -93,12 +100,12 @@ test('a frozen member is restarted only if the others can do without it', () => 
 });
 
 test('members whose processes have ended are restarted, even without a quorum', () => {
-  assert.match(adviceFor({ killed: ['n2', 'n3'] }).steps.at(-1), /^Next: restart n3/);
+  assert.match(adviceFor({ killed: ['n2', 'n3'] }).steps.at(-1) ?? '', /^Next: restart n3/);
 });
 
 test('no kind of finding advises a stop that wasn’t allowed', () => {
   for (const [kind, { effect, withoutStop }] of Object.entries(KINDS)) {
-    const stops = (stoppable, moreSubjects = 0) => {
+    const stops = (stoppable: string[], moreSubjects = 0) => {
       const finding = { kind, effect, subjects: ['n1', 'n2'], moreSubjects };
       const step = nextStepFor(finding, { name: 'kv', system: 'etcd', stoppable });
       return step !== null && STOPS.test(renderText(step, 'en').replace('stop writes', ''));

@@ -40,7 +40,7 @@ const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
   'past.diverged': ['why.diverged'],
   'why.data-lost': ['why.data-lost'],
   'why.records-lost': ['why.records-lost'],
-  'past.stuck': ['why.stuck'],
+  'past.stuck': ['why.stuck', 'why.flow-control'],
   'past.clock': ['cause.clock-skew'],
   'past.tls': ['cause.certificate', 'cause.certificate.expired'],
   'past.dns': ['cause.dns'],

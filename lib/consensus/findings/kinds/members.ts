@@ -47,6 +47,17 @@ export const MEMBER_FAULTS = {
     alerts: ['KafkaOfflineLogDirectory'],
     next: ({ nodes, count }) => message('next.disks', { nodes, count }),
   }),
+  'flow-control': cause({
+    meaning: 'Members are too slow to apply transactions, and flow control makes all writes wait for them.',
+    effect: 'weakens',
+    find: reported(
+      (facts) => facts.view.alarms.includes('flow control') && about(membersWith(facts, 'stuck')),
+    ),
+    why: (_facts, { nodes, count }) => message('why.flow-control', { nodes, count }),
+    canBePlanned: true,
+    alerts: ['MemberNotServing'],
+    next: ({ nodes }) => message('next.process-list', { nodes }),
+  }),
   stuck: cause({
     meaning: 'A member is up, but stores or serves nothing.',
     effect: 'weakens',

@@ -36,17 +36,27 @@ export const evaluate = ({ address }: Member, expression: string): Promise<strin
     `${ERLANG}/erl_call`,
   ]);
 
-/** Three nodes with one quorum queue, which only listen on the usual ports for TLS. */
-export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
-  /** Saves the many connections that are held a context each, and has the cheapest handshakes. */
-  const secureContext = createSecureContext({ ca: readFileSync(ca), ecdhCurve: 'X25519:P-256' });
-  const manage = ([at]: readonly Member[], method: string, path: string, body?: unknown): Promise<string> =>
+export const PROGRAM = {
+  needs: { [SERVER]: 'RabbitMQ 4 in RABBITMQ', [CURL]: 'curl' },
+  version: ['find', `${PREFIX}/lib/rabbitmq/plugins`, '-name', 'rabbit-*', '-printf', '%f'],
+};
+
+/** Calls the management API as the administrator. */
+export const manager =
+  (ca: string) =>
+  ([at]: readonly Member[], method: string, path: string, body?: unknown): Promise<string> =>
     run([
       CURL,
       ...`--fail-with-body --noproxy * --cacert ${ca} --user admin:admin -X ${method}`.split(' '),
       ...(body === undefined ? [] : ['--json', JSON.stringify(body)]),
       `https://${at?.address}:15671/api/${path}`,
     ]);
+
+/** Three nodes with one quorum queue, which only listen on the usual ports for TLS. */
+export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
+  /** Saves the many connections that are held a context each, and has the cheapest handshakes. */
+  const secureContext = createSecureContext({ ca: readFileSync(ca), ecdhCurve: 'X25519:P-256' });
+  const manage = manager(ca);
   const awaitAll = (all: readonly Member[]): Promise<unknown> =>
     eventually(
       'all nodes serve',
@@ -76,8 +86,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
   };
   return {
     id: 'rabbitmq',
-    needs: { [SERVER]: 'RabbitMQ 4 in RABBITMQ', [CURL]: 'curl' },
-    version: ['find', `${PREFIX}/lib/rabbitmq/plugins`, '-name', 'rabbit-*', '-printf', '%f'],
+    ...PROGRAM,
     size: 3,
     programs: async (member, all) => {
       const { address, folder } = member;
@@ -142,7 +151,11 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
       await manage(all, 'PUT', 'permissions/%2F/quorate', { configure: '^$', write: '^$', read: '^$' });
     },
     writeCheck: async (all) => {
-      const permissions = { configure: '^quorate-write-check$', write: '^amq\\.default$', read: '^$' };
+      const permissions = {
+        configure: '^quorate-write-check$',
+        write: '^amq\\.default$',
+        read: '^quorate-write-check$',
+      };
       await manage(all, 'PUT', `users/${WRITER.username}`, { password: WRITER.password, tags: '' });
       await manage(all, 'PUT', `permissions/%2F/${WRITER.username}`, permissions);
       return { basic_auth: WRITER };

@@ -15,6 +15,8 @@ import { client } from './client.ts';
 
 const access = { ...OPEN_ACCESS, authorization: `Basic ${btoa('quorate:secret')}` };
 
+const APART = { write: { ...WRITE, name: 'quorate/check' } };
+
 const check = async (behavior: AmqpBehavior, target: Partial<ClientTarget> = {}) => {
   const server = await serveAmqp(behavior);
   const {
@@ -59,15 +61,15 @@ void test('a node that turns all clients away fails the read', async () => {
   assert.equal((await check({ refuses: ['open', 530, full] })).said, `unreachable read ${full}`);
 });
 
-void test('the write declares a bounded quorum queue only if its message comes back', async () => {
-  const first = await check({ hasQueue: false }, { write: { ...WRITE, name: 'shop/check' } });
+void test('in its own virtual host, the write declares a bounded quorum queue only if its message comes back', async () => {
+  const first = await check({ hasQueue: false }, APART);
   assert.deepEqual(
     [first.said, first.steps.slice(4)],
     ['ok write', ['publish', 'declare', 'publish', 'close']],
   );
-  assert.match(first.bytesOf.get('open') ?? '', /shop/);
+  assert.match(first.bytesOf.get('open') ?? '', /quorate/);
   assert.match(first.bytesOf.get('declare') ?? '', /check.*quorum.*x-max-length/s);
-  assert.deepEqual((await check({}, { write: WRITE })).steps.slice(4), ['publish', 'close']);
+  assert.deepEqual((await check({}, APART)).steps.slice(4), ['publish', 'close']);
 });
 
 void test('a message that isn’t confirmed is a failed write', async () => {
@@ -107,4 +109,44 @@ void test('a message without an answer is replaced soon, unless the node has an 
     stop.abort();
     await assert.rejects(async () => writing);
   }
+});
+
+const changesIn = (steps: readonly string[]): string =>
+  steps.filter((step) => /publish|purge|delete/.test(step)).join();
+const isOld = (declaration: string): boolean => !declaration.includes('x-dead-letter');
+
+void test('beside an application, the queue is purged, and its dead letters go nowhere', async () => {
+  const { said, steps, bytesOf } = await check({}, { write: { ...WRITE, name: 'shop/check' } });
+  assert.deepEqual([said, changesIn(steps)], ['ok write', 'publish,purge']);
+  assert.match(bytesOf.get('open') ?? '', /shop/);
+  assert.ok(bytesOf.get('declare')?.includes('x-dead-letter-exchangeS\0\0\0\0'));
+  assert.equal(changesIn((await check({ messages: 1 }, { write: WRITE })).steps), 'purge,publish,purge');
+});
+
+void test('the queue of an earlier version is replaced', async () => {
+  const { said, steps } = await check({ matches: isOld }, { write: WRITE });
+  assert.deepEqual([said, changesIn(steps)], ['ok write', 'delete,publish,purge']);
+});
+
+void test('a queue of somebody else is left alone', async () => {
+  for (const behavior of [
+    { matches: () => false, messages: 5 },
+    { matches: isOld, consumers: 1 },
+  ]) {
+    const { said, steps } = await check(behavior, { write: WRITE });
+    assert.match(said, /^denied .*write_check\.name/);
+    assert.equal(changesIn(steps), '');
+  }
+});
+
+void test('without permission to read its queue, the check publishes nothing', async () => {
+  const refuses = ['declare', 403, "ACCESS_REFUSED - read access to queue 'a' refused"] as const;
+  const { said, steps } = await check({ refuses }, { write: WRITE });
+  assert.match(said, /^denied .*configure and read/);
+  assert.equal(changesIn(steps), '');
+});
+
+void test('a message that our own full queue rejects is no outage', async () => {
+  assert.match((await check({ confirms: false, messages: 2 }, APART)).said, /^denied .*overflow/);
+  assert.match((await check({ confirms: false, messages: 1 }, APART)).said, /^failed/);
 });

@@ -15,6 +15,8 @@ import type { Attempt } from '#lib/probes/client-attempt.ts';
 import { secureOptions } from '#lib/runtime/network/secure-options.ts';
 import { NotPermitted, TurnedAway } from '#lib/systems/service/client-errors.ts';
 
+export const NO_LOGIN = 'RabbitMQ needs a login; set basic_auth';
+
 const TLS_PORT = 5671;
 const KEEP_ALIVE_MS: Ms = 1000;
 /** A node never confirms a message that it has passed on to a leader that is gone, although it confirms new ones after the failover. */

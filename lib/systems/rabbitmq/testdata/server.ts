@@ -19,16 +19,20 @@ const closing = (code: number, reason: string): Buffer[] => [short(code), text(r
 
 export interface AmqpBehavior {
   /** The step at which it closes the connection, with the code and the text. */
-  readonly refuses?: readonly [step: 'login' | 'open', code: number, reason: string];
+  readonly refuses?: readonly [step: 'login' | 'open' | 'declare', code: number, reason: string];
   /** Absent: it has. */
   readonly hasQueue?: boolean;
+  /** Whether a declaration has the arguments of the queue that is there at first. Absent: any has. */
+  readonly matches?: (declaration: string) => boolean;
+  readonly messages?: number;
+  readonly consumers?: number;
   readonly confirms?: boolean;
   /** It never answers a message, except to say that it has an alarm. */
   readonly hangs?: 'silently' | 'blocked';
 }
 
 /** A port for AMQP. @returns its port, the steps that clients have taken, and the bytes of each step */
-export const serveAmqp = async ({ refuses, hasQueue = true, confirms = true, hangs }: AmqpBehavior = {}) => {
+export const serveAmqp = async ({ refuses, hasQueue = true, confirms = true, hangs, matches, messages = 0, consumers = 0 }: AmqpBehavior = {}) => {
   const steps: string[] = [];
   const bytesOf = new Map<string, string>();
   let isDeclared = hasQueue;
@@ -49,7 +53,9 @@ export const serveAmqp = async ({ refuses, hasQueue = true, confirms = true, han
       '10.50': ['close', () => [method(0, '10.51')]],
       '20.10': ['channel', () => [method(1, '20.11', longText(''))]],
       '85.10': ['confirm', () => [method(1, '85.11')]],
-      '50.10': ['declare', () => [method(1, '50.11', text('a'), long(0), long(0))]],
+      '50.10': ['declare', () => [method(1, '50.11', text('a'), long(messages), long(consumers))]],
+      '50.30': ['purge', () => [method(1, '50.31', long(0))]],
+      '50.40': ['delete', () => [method(1, '50.41', long(0))]],
       '60.40': ['publish', publish],
     };
     let rest = Buffer.alloc(0);
@@ -66,6 +72,8 @@ export const serveAmqp = async ({ refuses, hasQueue = true, confirms = true, han
           bytesOf.set(step, one.toString('latin1'));
           isDeclared ||= step === 'declare';
           if (refuses?.[0] === step) socket.end(method(0, '10.50', ...closing(refuses[1], refuses[2])));
+          else if (step === 'declare' && !steps.includes('delete') && matches?.(one.toString('latin1')) === false)
+            socket.write(method(1, '20.40', ...closing(406, 'PRECONDITION_FAILED - inequivalent arg')));
           else socket.write(Buffer.concat(reply()));
         }
       });

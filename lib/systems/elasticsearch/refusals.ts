@@ -2,6 +2,8 @@ import { findJson } from '#lib/consensus/readings/json.ts';
 import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
+import { OWN_INDEX } from './own-index.ts';
+
 /**
  * An index gets block 12 when one of its nodes passes the flood stage. OpenSearch sets block 10 when all disks have passed the
  * high watermark.
@@ -15,7 +17,9 @@ export const blocks: Rules = {
       // A node without a master doesn't learn that a block was lifted.
       if (body.kind !== 'json' || findJson(body.value, 'master_node').length === 0) return null;
       const flooded = findJson(body.value, 'blocks.indices[*].12').length;
-      if (flooded > 0) return flooded >= Number(indexCount ?? Infinity) ? 'flooded' : 'flood';
+      if (flooded > 0 && flooded >= Number(indexCount ?? Infinity)) return 'flooded';
+      // No client writes to our own index.
+      if (flooded > findJson(body.value, `blocks.indices.${OWN_INDEX}.12`).length) return 'flood';
       return findJson(body.value, 'blocks.global.10').length > 0 ? 'creation' : null;
     },
   },

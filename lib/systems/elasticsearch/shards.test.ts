@@ -125,3 +125,13 @@ test('without most nodes, nothing shows that the shards still work', () => {
   const { code, params } = moments.at(-1)?.cluster.status.sentence ?? assert.fail();
   assert.deepEqual([code, params.lack], ['verdict.quorum-lost', 'metadata']);
 });
+
+test('a block of the write check’s index alone refuses no client', () => {
+  const [own, blocked] = [{ 'quorate-write-check': [1, 2, 3] }, { 'quorate-write-check': 12 }];
+  assert.equal(verdictOf({ indices: { ...indices, ...own }, blocked }), 'healthy');
+  assert.equal(
+    verdictOf({ indices: { ...indices, ...own }, blocked: { ...blocked, a: 12 } }),
+    'at-risk refuses-some-writes flood',
+  );
+  assert.equal(verdictOf({ indices: own, blocked }), 'lost refuses-writes flooded');
+});

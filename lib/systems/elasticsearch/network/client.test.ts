@@ -44,14 +44,18 @@ test('the write creates its index once, with no more replicas than there are nod
     puts.map(({ line }) => line),
     ['PUT /quorate-write-check', document, document],
   );
-  assert.match(puts[0]?.body ?? '', /"auto_expand_replicas":"0-2"/);
+  assert.match(puts[0]?.body ?? '', /"auto_expand_replicas":"0-2".*"hidden":true/);
 });
 
 test('a refused write is an outage only if clients are refused, too', async (t) => {
   const block = (text: string): object =>
     error('cluster_block_exception', `index [x] blocked by: [${text}];`);
   for (const [status, body, expected] of [
-    [429, block('TOO_MANY_REQUESTS/12/disk usage exceeded'), 'failed: a disk has passed the flood stage'],
+    [
+      429,
+      block('TOO_MANY_REQUESTS/12/disk usage exceeded'),
+      'denied: the index of the check is read-only, as when a disk has passed the flood stage',
+    ],
     [403, block('FORBIDDEN/6/cluster read-only (api)'), 'failed: the cluster is read-only'],
     [
       403,
@@ -79,4 +83,33 @@ test('a write that hangs speaks only for its own shard', async (t) => {
   const port = portOf(toHostPort(server.address), 0);
   const { outcome, isPartial } = await checkOnce({ system, port, write: { ...WRITE, timeoutMs: 1000 } });
   assert.deepEqual([outcome, isPartial], ['failed', true]);
+});
+
+test('no index is created where nodes have a limit of shards', async (t) => {
+  for (const [limit, expected] of [
+    ['20', 'denied 0'],
+    ['-1', 'ok 2'],
+  ]) {
+    const settings = { defaults: { cluster: { routing: { allocation: { total_shards_per_node: limit } } } } };
+    const { port, requests } = await scriptedServer(t, (line) =>
+      line.endsWith('/none')
+        ? [404, error('index_not_found_exception')]
+        : [200, line.includes('settings') ? settings : { result: 'created' }],
+    );
+    const { outcome } = await checkOnce({ system, port, write: WRITE });
+    assert.equal(`${outcome} ${requests.filter(({ line }) => line.startsWith('PUT')).length}`, expected);
+  }
+});
+
+test('a version without hidden indices gets a visible one', async (t) => {
+  let puts = 0;
+  const { port, requests } = await scriptedServer(t, (line) => {
+    if (line.startsWith('GET')) return [404, error('index_not_found_exception')];
+    puts += 1;
+    return puts === 1
+      ? [400, error('illegal_argument_exception', 'unknown setting [index.hidden]')]
+      : [200, { result: 'created' }];
+  });
+  assert.equal((await checkOnce({ system, port, write: WRITE })).outcome, 'ok');
+  assert.doesNotMatch(requests.at(-2)?.body ?? 'hidden', /hidden/);
 });

@@ -5,8 +5,7 @@ import { runStep } from '#lib/probes/client-step.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { MASTER_PATH } from '../master.ts';
-
-const NAME = 'quorate-write-check';
+import { definitionOf, OWN_INDEX } from '../own-index.ts';
 
 /** Errors don't quote bodies, only their type. */
 const TYPE = /"type":\s*"(\w{1,60})"/;
@@ -18,16 +17,24 @@ const BLOCKS: Readonly<Record<string, string>> = {
   1: 'the cluster hasn’t recovered its state yet',
   2: 'it has no elected master',
   6: 'the cluster is read-only',
-  12: 'a disk has passed the flood stage',
   13: 'the cluster is read-only',
 };
+
+/** Each index gets this one by itself. `refusals.ts` finds those of the clients. */
+const FLOOD_BLOCK = '12';
 
 class Blocked extends ClientError {}
 
 const errorOf = (create: typeof readError, status: number, text: string): ClientError => {
   const type = TYPE.exec(text)?.[1];
   if (type === 'cluster_block_exception') {
-    const reason = BLOCKS[BLOCK.exec(text)?.[1] ?? ''];
+    const id = BLOCK.exec(text)?.[1] ?? '';
+    if (id === FLOOD_BLOCK)
+      return new ClientError(
+        'denied',
+        'the index of the check is read-only, as when a disk has passed the flood stage',
+      );
+    const reason = BLOCKS[id];
     return reason === undefined
       ? new ClientError('denied', 'the index of the check is blocked, or may not be created')
       : new Blocked('failed', reason);
@@ -48,27 +55,42 @@ const read: ClientRequest = async (attempt) => {
   return /"successful":\s*1\b/.test(text) ? { durationMs } : { did: 'connect' };
 };
 
-/** Replicas only where there are nodes for them, so that the index never turns a small cluster yellow. */
-const INDEX = JSON.stringify({
-  settings: { number_of_shards: 1, auto_expand_replicas: '0-2', 'translog.flush_threshold_size': '1mb' },
-  mappings: { dynamic: false },
-});
+const NODE_LIMIT = 'cluster.routing.allocation.total_shards_per_node';
+
+/** False also if our user may not read the settings. */
+const limitsNodes = async (attempt: Attempt): Promise<boolean> => {
+  const path = `/_cluster/settings?include_defaults=true&filter_path=*.${NODE_LIMIT}`;
+  const { text } = await requestHttp(attempt, { method: 'GET', path, body: null });
+  return /"total_shards_per_node":\s*"[1-9]/.test(text);
+};
 
 /** A write to a missing index would create it with the default settings, so this comes before each. */
 const ensureIndex = async (attempt: Attempt, index: string): Promise<void> => {
   const found = await requestHttp(attempt, { method: 'GET', path: `/${index}/_doc/none`, body: null });
   if (found.text.includes('"found"')) return;
   if (!found.text.includes('index_not_found_exception')) throw errorOf(statusError, found.status, found.text);
-  const { status, text } = await requestHttp(attempt, { method: 'PUT', path: `/${index}`, body: INDEX });
+  // `auto_expand_replicas` ignores that limit, and our copies could take the places of the application's.
+  if (await limitsNodes(attempt))
+    throw new ClientError(
+      'denied',
+      `${NODE_LIMIT} may leave no room for the index ${index}; create it yourself`,
+    );
+  const create = (isHidden: boolean) =>
+    requestHttp(attempt, { method: 'PUT', path: `/${index}`, body: definitionOf(isHidden) });
+  const first = await create(true);
+  // Elasticsearch has it since 7.7.
+  const { status, text } = first.text.includes('unknown setting [index.hidden]')
+    ? await create(false)
+    : first;
   if (status !== 200 && !text.includes('resource_already_exists_exception'))
     throw errorOf(statusError, status, text);
 };
 
 /** The primary answers once all copies in sync have stored the document. */
 const store: ClientRequest = async (attempt) => {
-  const index = encodeURIComponent(attempt.target.write?.name ?? NAME);
+  const index = encodeURIComponent(attempt.target.write?.name ?? OWN_INDEX);
   await ensureIndex(attempt, index);
-  const request = { method: 'PUT', path: `/${index}/_doc/${NAME}?timeout=2s`, body: '{"value":1}' };
+  const request = { method: 'PUT', path: `/${index}/_doc/${OWN_INDEX}?timeout=2s`, body: '{"value":1}' };
   const { status, text, durationMs } = await requestHttp(attempt, request);
   if ((status !== 200 && status !== 201) || !text.includes('"result"'))
     throw errorOf(statusError, status, text);

@@ -14,7 +14,14 @@ const Problem = z.object({ code: z.number(), errmsg: z.string() });
 /** A write that fails still has `ok: 1`. */
 const Reply = z.object({ writeErrors: z.array(Problem).default([]), writeConcernError: Problem.optional() });
 
-const Hello = z.object({ arbiters: z.array(z.string()).default([]) });
+const Hello = z.object({
+  arbiters: z.array(z.string()).default([]),
+  configsvr: z.number().optional(),
+  /** A server started with `--shardsvr` says this for `addShard`, to any user. */
+  isImplicitDefaultMajorityWC: z.boolean().optional(),
+});
+const SHARDED =
+  'Quorate doesn’t write directly to a shard or a config server, because its database would make addShard fail; turn the check off, and drop the database quorate if it is there';
 /** The rest of the timeout is for the login and the error. */
 const WAITING_SHARE = 0.8;
 
@@ -43,6 +50,10 @@ const write: ClientRequest = async (attempt) => {
   const { timeoutMs } = target.write ?? CLIENT_CHECK;
   try {
     const { run } = await openSession(await connect(attempt), target.access);
+    const { arbiters, configsvr, isImplicitDefaultMajorityWC } = Hello.parse(
+      await run({ hello: 1, $db: 'admin' }),
+    );
+    if ((configsvr ?? isImplicitDefaultMajorityWC) !== undefined) throw new ClientError('denied', SHARDED);
     const began = clock.mono();
     const { writeErrors, writeConcernError } = Reply.parse(
       await run({
@@ -57,7 +68,6 @@ const write: ClientRequest = async (attempt) => {
     );
     // With an arbiter, clients don't wait for a majority unless they ask for it.
     if (writeErrors.length === 0 && writeConcernError !== undefined) {
-      const { arbiters } = Hello.parse(await run({ hello: 1, $db: 'admin' }));
       const error = 'writes that ask for a majority aren’t confirmed';
       if (arbiters.length > 0) return { outcome: 'failed', isPartial: true, error };
     }

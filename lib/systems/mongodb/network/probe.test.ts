@@ -138,8 +138,8 @@ test('the write check tells a write that fails from one that it may not make', a
     [{ ok: 0, code: 13, errmsg: 'not authorized on quorate' }, 'denied'],
     [{ ok: 0, code: 73, errmsg: 'Invalid namespace' }, 'denied'],
   ] as const) {
-    const { port } = await serveMongodb(({ maxTimeMS }) =>
-      maxTimeMS === WRITE.timeoutMs ? reply : { ok: 0 },
+    const { port } = await serveMongodb(({ maxTimeMS, hello }) =>
+      maxTimeMS === WRITE.timeoutMs ? reply : { ok: hello ?? 0 },
     );
     assert.equal((await checkOnce({ system: 'mongodb', port, write: WRITE })).outcome, outcome);
   }

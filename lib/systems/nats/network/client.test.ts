@@ -123,3 +123,29 @@ void test('a blocked address gets no connection', async () => {
   assert.equal(outcome, 'unreachable');
   assert.match(error ?? '', /block/);
 });
+
+void test('a stream of another cluster confirms nothing, and its mirror is no outage', async () => {
+  const ackFrom = async (domain: string) =>
+    (
+      await check(
+        { info: { domain: 'leaf' }, answer: () => ({ stream: 'a', seq: 1, domain }) },
+        { write: WRITE },
+      )
+    ).said;
+  assert.equal(await ackFrom('leaf'), 'ok write');
+  assert.match(await ackFrom('hub'), /^denied .*another JetStream domain/);
+  const answer = (subject: string) => (subject.includes('INFO') ? { config: { mirror: {} } } : null);
+  assert.match((await check({ answer }, { write: WRITE })).said, /^denied .*only copies/);
+});
+
+void test('a single leaf node gets a stream with one replica', async () => {
+  let exists = false;
+  const answer = (subject: string, body: string) => {
+    exists ||= body.includes('"num_replicas":1');
+    if (exists) return { stream: 'a', seq: 1 };
+    if (subject.includes('CREATE'))
+      return failure(500, 0, 'replicas > 1 not supported in non-clustered mode');
+    return subject.includes('INFO') ? failure(404, 10_059) : null;
+  };
+  assert.equal((await check({ info: { cluster: 'leaf' }, answer }, { write: WRITE })).said, 'ok write');
+});

@@ -26,7 +26,10 @@ const LOOK_AFTER_MS: Ms = 500;
 const Reply = z.object({
   error: z.object({ code: z.number(), err_code: z.number().default(0), description: z.string() }).optional(),
 });
-const Ack = z.object({ stream: z.string(), seq: z.number() });
+const Ack = z.object({ stream: z.string(), seq: z.number(), domain: z.string().optional() });
+/** Such as a mirror of another cluster's stream. */
+const WithoutSubjects = z.object({ config: z.object({ subjects: z.tuple([]).optional() }) });
+const RENAME = 'give each cluster its own write_check.name';
 
 class ApiError extends ClientError {
   readonly code: number;
@@ -84,6 +87,8 @@ const create = async (ask: Ask, name: string, [replicas, ...fewer]: readonly num
     await ask(`$JS.API.STREAM.CREATE.${name}`, JSON.stringify(config));
   } catch (cause) {
     if (!(cause instanceof ApiError)) throw cause;
+    // A single leaf node greets with the name of a cluster.
+    if (replicas !== 1 && cause.message.includes('non-clustered mode')) return create(ask, name, [1]);
     if (fewer.length > 0) return create(ask, name, fewer);
     throw new ClientError('denied', `the stream ${name} can’t be created: ${cause.message}`);
   }
@@ -104,27 +109,33 @@ const write: ClientRequest = async (attempt) => {
       const expected = headers();
       expected.set('Nats-Expected-Stream', name);
       const began = clock.mono();
-      if (!Ack.safeParse(await ask(name, 'quorate', { headers: expected })).success)
+      const ack = Ack.safeParse(await ask(name, 'quorate', { headers: expected })).data;
+      if (ack === undefined)
         throw new ClientError('denied', `something other than JetStream answers at ${name}`);
+      // Leaf nodes pass the subject on, and the other side's answer confirms nothing here.
+      if (ack.domain !== greeted.info.domain)
+        throw new ClientError('denied', `a stream in another JetStream domain answers at ${name}; ${RENAME}`);
       return clock.mono() - began;
     };
     const sent = publish();
     const afterCreating = async (): Promise<Ms> => {
       const early = await Promise.race([sent.catch(translated), sleep(LOOK_AFTER_MS)]);
-      if (typeof early === 'number' || early instanceof ApiError || early instanceof NotPermitted)
-        return sent;
-      const error: unknown = await askerOf(
+      const isDenied = early instanceof ClientError && early.outcome === 'denied';
+      if (typeof early === 'number' || early instanceof ApiError || isDenied) return sent;
+      const found: unknown = await askerOf(
         client,
         2 * LOOK_AFTER_MS,
       )(`$JS.API.STREAM.INFO.${name}`).catch((cause: unknown) => cause);
-      if (hasCode(error, CODES.notForAccount)) throw error;
-      if (!hasCode(error, CODES.noStream)) return sent;
+      if (hasCode(found, CODES.notForAccount)) throw found;
+      if (WithoutSubjects.safeParse(found).success)
+        throw new ClientError('denied', `the stream ${name} only copies other streams; ${RENAME}`);
+      if (!hasCode(found, CODES.noStream)) return sent;
       await create(ask, name, isClustered ? [5, 3] : [1]);
       return publish();
     };
     const retried = afterCreating();
     // Other streams have their own leaders.
-    return { durationMs: await Promise.any([sent, retried]).catch(() => retried), isPartial: isClustered };
+    return { durationMs: await Promise.race([sent.catch(() => retried), retried]), isPartial: isClustered };
   });
 };
 

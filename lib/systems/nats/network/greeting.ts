@@ -18,6 +18,7 @@ const Info = z.object({
   tls_required: z.boolean().default(false),
   tls_available: z.boolean().default(false),
   tls_verify: z.boolean().default(false),
+  domain: z.string().optional(),
   cluster: z.string().optional(),
 });
 

@@ -17,7 +17,13 @@ import { transitions } from './history/transitions.ts';
 import { createUncleanElections } from './history/unclean-elections.ts';
 import type { UncleanElections } from './history/unclean-elections.ts';
 import { plainGroup } from './plain-group.ts';
-import { isDependent, neededFields, statementEndpoint, takesWrites } from './readings/adapter.ts';
+import {
+  isDependent,
+  neededFields,
+  reportsSources,
+  statementEndpoint,
+  takesWrites,
+} from './readings/adapter.ts';
 import type { Adapter } from './readings/adapter.ts';
 import {
   currentMs,
@@ -58,6 +64,7 @@ import type {
   ConsumerGroupsSummary,
 } from './view/partitions/consumer-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './view/partitions/replication-groups.ts';
+import { haveTold, standbyOf } from './view/standby.ts';
 import { createView } from './view/planned-view.ts';
 import { createUncounted, obstacleOf, withoutMembers } from './view/quorum/obstacles.ts';
 import type { MemberObstacle, Uncounted } from './view/quorum/obstacles.ts';
@@ -111,6 +118,8 @@ export interface Group {
   readonly clientChecks: ClientChecks | null;
   /** As of the last evaluation. */
   clients(): ClientEvidence | null;
+  /** Whether it is no standby of another cluster; null until its members have had time to tell. */
+  isPrimary(): boolean | null;
   /** Why a member can't be counted on, by its reports; null: it can. */
   obstacleOf(node: NodeId): MemberObstacle | null;
   /** The latest values from a member's endpoints. */
@@ -227,6 +236,7 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     needsRepeat: () => false,
     clientChecks: null,
     clients: () => null,
+    isPrimary: () => null,
     obstacleOf: () => null,
     known: () => ({}),
     hasOtherNeeds: () => false,
@@ -299,6 +309,8 @@ export const createGroup = (
     const known: Readonly<Record<string, FieldValue>> = view.known(node);
     return needs.map((name) => String(known[name] ?? '')).join('');
   };
+  const mayBeStandby = reportsSources(adapter);
+  let isPrimary: boolean | null = mayBeStandby ? null : true;
   /** Also what its checks as a client need. */
   const allNeeded = (node: NodeId): string => {
     const probed = plan.members.find((each) => each.node === node)?.address;
@@ -379,6 +391,7 @@ export const createGroup = (
     needsRepeat: ({ key }) => key === repeated,
     clientChecks,
     clients: () => clients,
+    isPrimary: () => isPrimary,
     obstacleOf: findObstacle,
     known: view.known,
     hasOtherNeeds: (node) => {
@@ -408,6 +421,10 @@ export const createGroup = (
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
         clientChecks.excuseWrites(mono);
       clients = clientChecks.evidence(ids, (...failure) => isExplained(seen, ...failure), mono);
+      const standby = mayBeStandby ? standbyOf(ids, view.known, [...seen.outlook.statedBy.keys()]) : null;
+      if (isPrimary !== null || standby !== null || haveTold(ids, view.known, liveness, mono - madeAt))
+        isPrimary = standby === null;
+      if (standby !== null) clients = { ...clients, write: null };
       const uncounted = memory.followUncounted(ids, seen, view.known, clients);
       snapshot = withoutMembers(seen, uncounted);
       for (const { node } of plan.members)
@@ -428,6 +445,8 @@ export const createGroup = (
         view: snapshot,
         dataError,
         clients: { ...clients, writers: adapter.clients?.writers ?? 'any' },
+        hasWriteCheck: plan.writeCheck !== undefined,
+        standby,
         uncounted,
         refusedLogins: logins.errors(),
         maintenanceAlarms: adapter.maintenanceAlarms,

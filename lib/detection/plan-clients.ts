@@ -1,4 +1,4 @@
-import { clientAddressOf, takesWrites } from '#lib/consensus/readings/adapter.ts';
+import { clientAddressOf, reportsSources, takesWrites } from '#lib/consensus/readings/adapter.ts';
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { listedAddresses } from '#lib/consensus/readings/client-addresses.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
@@ -26,7 +26,7 @@ export const clientProbes = (
   cluster: ClusterConfig,
   adapter: Adapter,
   members: readonly ProbedMember[],
-  { leader, known = () => ({}) }: Circumstances,
+  { leader, isPrimary, known = () => ({}) }: Circumstances,
 ): ProbeSpec[] => {
   const { name, scheme, database, writeCheck } = cluster;
   const { clients } = adapter;
@@ -91,6 +91,8 @@ export const clientProbes = (
   const standIn = members.find(isStandIn);
   const first = leading ?? writers[0] ?? (standIn && { node: standIn.live.node, address: standIn.address });
   if (writeCheck === undefined || first === undefined) return checks;
+  // A write of our own could stop the replication that a standby receives.
+  if (reportsSources(adapter) && isPrimary?.(name) === false) return checks;
   const isAlone = writeCheck.address !== null || (clients?.writers === 'leader' && leading !== undefined);
   const others = isAlone ? [] : writers.flatMap(({ node, address }) => (node === first.node ? [] : address));
   const write = {

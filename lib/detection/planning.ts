@@ -75,7 +75,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
     },
     /** The new plan; null: the previous one is still valid. */
     next: (
-      groups: ReadonlyMap<ClusterId, Pick<Group, 'status' | 'known' | 'memory'>>,
+      groups: ReadonlyMap<ClusterId, Pick<Group, 'isPrimary' | 'status' | 'known' | 'memory'>>,
       at: Ms = 0,
     ): Plan | null => {
       if (config === null || (!isStale && at < staleAt)) return null;
@@ -90,6 +90,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
         fallbackOf: fallbacks.of,
         found: (cluster) => found.get(cluster) ?? null,
         leader: (cluster) => groups.get(cluster)?.status()?.leader?.node ?? null,
+        isPrimary: (cluster) => groups.get(cluster)?.isPrimary() === true,
         departed: (cluster) => groups.get(cluster)?.memory.departures.departed() ?? new Set(),
         known: (cluster, node) => groups.get(cluster)?.known(node) ?? {},
       });

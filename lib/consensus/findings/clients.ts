@@ -3,6 +3,7 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 
 import type { Checked } from '../view/clients/check-log.ts';
 import type { ReportedFacts } from './facts.ts';
+import { leaderlessGroups } from './groups.ts';
 import { about } from './kind.ts';
 import type { Evidence } from './kind.ts';
 
@@ -25,7 +26,8 @@ const mayBeHidden = ({ clients, cluster, view: { leader }, liveness }: ReportedF
 };
 
 const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all-fail' | 'some-fail'> => {
-  const { clients } = facts;
+  const { clients, standby, hasWriteCheck } = facts;
+  if (hasWriteCheck === true && standby?.state === 'possible') return ['broken', { error: standby.error }];
   if (clients?.write == null) return null;
   const { last, recent, failure, wasReached, limits } = clients.write;
   // Clients reject that certificate too.
@@ -35,7 +37,10 @@ const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all
   if (failure !== null) {
     if (failure.outcome === 'unreachable' && (limits.address !== null || mayBeHidden(facts)))
       return ['unreachable', errorOf(failure)];
-    return [failure.isPartial === true ? 'some-fail' : 'all-fail', errorOf(failure)];
+    // Where any member takes writes, the check has one queue or stream. Others may still have their leaders.
+    const isOfGroup =
+      clients.writers === 'any' && failure.outcome === 'failed' && leaderlessGroups(facts) === 'some';
+    return [failure.isPartial === true || isOfGroup ? 'some-fail' : 'all-fail', errorOf(failure)];
   }
   const onsets = recent.filter(({ outcome }, i) => outcome === 'failed' && recent[i - 1]?.outcome === 'ok');
   return onsets.length < INTERMITTENT ? null : ['some-fail', errorOf(onsets.at(-1) ?? last)];

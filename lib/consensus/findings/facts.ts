@@ -9,6 +9,7 @@ import type { ClientEvidence } from '../view/clients/client-checks.ts';
 import type { NodeLiveness } from '../view/liveness.ts';
 import type { MemberObstacle } from '../view/quorum/obstacles.ts';
 import type { Unreadable } from '../view/readability.ts';
+import type { Standby } from '../view/standby.ts';
 import type { ClusterSnapshot } from '../view/view.ts';
 
 /** A monitored node of a cluster. One that its peers hear counts as up. */
@@ -37,6 +38,8 @@ export interface Facts {
   readonly dataError?: string | null;
   /** Absent: nothing uses it as its clients do. */
   readonly clients?: ClientEvidence & Pick<Clients, 'writers'>;
+  readonly hasWriteCheck?: boolean;
+  readonly standby?: Standby | null;
   /** The members that respond, but that the margin leaves out. */
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
   /** The error of each member that doesn't accept our credentials. */

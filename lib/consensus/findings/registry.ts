@@ -12,6 +12,7 @@ import { OUTAGES } from './kinds/outages.ts';
 import { PARTIAL_OUTAGES } from './kinds/partial-outages.ts';
 import { REPLICATION_FAULTS } from './kinds/replication.ts';
 import { RISKS } from './kinds/risks.ts';
+import { STANDBYS } from './kinds/standbys.ts';
 import { STATED_FAULTS } from './kinds/stated.ts';
 import { UNKNOWNS } from './kinds/unknowns.ts';
 
@@ -29,6 +30,7 @@ export const KINDS = {
   ...MEMBER_FAULTS,
   ...REPLICATION_FAULTS,
   ...NOTES,
+  ...STANDBYS,
   ...DOUBTS,
 };
 export type FindingKind = keyof typeof KINDS;

@@ -287,6 +287,10 @@ export const reportsMembers = (adapter: Adapter): boolean =>
 export const knowsContacts = (adapter: Adapter): boolean =>
   Object.values(adapter.fields).some((rules) => 'contacts' in rules);
 
+/** Whether members tell if their cluster is a standby of another one. */
+export const reportsSources = (adapter: Adapter): boolean =>
+  Object.values(adapter.fields).some((rules) => 'sources' in rules);
+
 /** Whether a member may take a write, or pass it on, as far as it has reported. */
 export const takesWrites = ({ clients }: Adapter, { nativeRole }: Fields): boolean =>
   clients?.roleWithoutWrites === undefined || nativeRole !== clients.roleWithoutWrites;

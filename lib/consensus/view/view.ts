@@ -19,6 +19,7 @@ import type { Headings } from './headings.ts';
 import type { Leadership } from './leader/claims.ts';
 import { POLICIES } from './leader/leadership-policy.ts';
 import type { LeadershipPolicy } from './leader/leadership-policy.ts';
+import { withOutsideMaster } from './leader/outside-master.ts';
 import { createTenure } from './leader/tenure.ts';
 import { createLinkMemory } from './links.ts';
 import { correctLiveness } from './liveness.ts';
@@ -307,7 +308,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     known: reports.known,
     listed: membership.listed,
     read: (raw) => {
-      const reading = QUORUM[rule].isByView ? withAbsent(raw, options.members, reports.resolve) : raw;
+      const reading = QUORUM[rule].isByView
+        ? withAbsent(raw, options.members, reports.resolve)
+        : QUORUM[rule].hasSentinels
+          ? withOutsideMaster(raw, options.members, reports)
+          : raw;
       if (!reports.take(reading)) return;
       for (const part of [numbers, syncs, requests]) part.take(reading);
       replication?.take(reading);

@@ -180,7 +180,8 @@ export const createClusterEvaluator = (
       return false;
     }
     try {
-      return evaluate(group, at);
+      const wasPrimary = group.isPrimary();
+      return evaluate(group, at) || (group.plan.writeCheck !== undefined && group.isPrimary() !== wasPrimary);
     } catch (cause) {
       failed.add(group);
       failures.note({ cluster: group.plan.id, node: null, cause }, at);
@@ -220,7 +221,7 @@ export const createClusterEvaluator = (
     },
     /**
      * Evaluates the next group of the round.
-     * @returns whether it has a new leader that its probes follow
+     * @returns whether its probes change: it has a new leader that they follow, or its write check starts or stops
      */
     next: (at: Instant): boolean => {
       const group = due?.next().value;

@@ -37,6 +37,8 @@ export const RUNBOOKS = [
   'ReplicasOutOfSync',
   'WriteCheckUnreachable',
   'WriteCheckFailing',
+  'StandbyNotReplicating',
+  'ClusterReadOnly',
   'LoginRefused',
   'MonitorDiskFailing',
   'MonitorDiskAlmostFull',

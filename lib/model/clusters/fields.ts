@@ -106,6 +106,18 @@ export interface DeclaredFields {
   assumes: string;
   alarms: Texts | string;
 
+  /** Names for the replication that it is set up to receive from outside of its cluster. */
+  sources: Texts;
+  /** Those that it receives now. Absent: it doesn't say. */
+  runningSources: Texts;
+  /** It shows signs of such replication, but doesn't let us see more. */
+  mayHaveSources: boolean;
+  /** Why a source doesn't run, or can't be seen. */
+  sourceError: string;
+  /** It knows that its cluster is no standby, whatever other members last said. */
+  isPrimaryCluster: boolean;
+  isReadOnlyPrimary: boolean;
+
   /** Why it doesn't count although it responds. */
   obstacle: 'stuck' | 'passive' | 'behind' | 'cut-off' | 'unread';
   /** Whether any data of the cluster does, if no replication groups are reported. */

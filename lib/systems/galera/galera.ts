@@ -1,6 +1,7 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { COMMITS, UNHEARD } from '../key-charts.ts';
+import { channelRules } from '../mysql/channels.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -21,6 +22,7 @@ const status: Rules = {
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
   refusal: { strings: 'alarms[*]', match: '^(not ready)$', as: 'loading' },
+  ...channelRules,
   denial: { json: 'denial' },
   peers: { peers: { json: 'members[*]' }, fields: { id: { json: '' }, up: { const: true } } },
   members: { members: 'members[*]', fields: { id: { json: '' }, urls: { json: '' } } },

@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { COMMITS, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { channelRules } from './channels.ts';
 import { rules } from './rules.ts';
 
 /** Commits are in order, so one that waits for the disk holds up all others. */
@@ -32,6 +33,8 @@ const status: Rules<'isCommitting' | 'waitingSince'> = {
   appliedIndex: { json: 'position' },
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
+  ...channelRules,
+  isReadOnlyPrimary: { json: 'isReadOnlyPrimary' },
   isCommitting: { json: 'isCommitting' },
   waitingSince: {
     derive: ({ isCommitting, appliedIndex }, before) => {

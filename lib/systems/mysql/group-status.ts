@@ -1,3 +1,6 @@
+import { mayReplicate, NO_CHANNELS } from './channels.ts';
+import type { Channels } from './channels.ts';
+
 /** What a server reports about its group, for the rules in `group-replication.ts`. */
 export interface GroupStatus {
   /** Where clients reach it, as the group lists it; null: not known. */
@@ -18,6 +21,8 @@ export interface GroupStatus {
   readonly position: string;
   /** Whether the group has accepted a transaction that this server has yet to commit. */
   readonly isCommitting: boolean;
+  readonly isReadOnlyPrimary: boolean;
+  readonly channels: Channels;
   readonly alarms: readonly string[];
 }
 
@@ -51,6 +56,10 @@ const lacks = (executed: readonly Interval[], group: string, gtid: string): bool
     ([n]) => n > 0n && !executed.some(([first, last]) => first <= n && n <= last),
   );
 
+/** The UUIDs in a set of GTIDs. */
+export const originsOf = (gtids: string): string[] =>
+  gtids.toLowerCase().match(/(?<=(?:^|,)\s*)[\w-]+/g) ?? [];
+
 interface Member {
   readonly id: string;
   readonly address: string | null;
@@ -79,7 +88,11 @@ const memberOf = ([
 });
 
 /** Converts the rows of both queries. @throws if the server has no group */
-export const groupStatusOf = ([server = []]: readonly Row[], rows: readonly Row[]): GroupStatus => {
+export const groupStatusOf = (
+  [server = []]: readonly Row[],
+  rows: readonly Row[],
+  channels = NO_CHANNELS,
+): GroupStatus => {
   const [id, group = '', singlePrimary, readOnly, gtids = ''] = server;
   const all = rows.map(memberOf);
   const own = all.find((member) => member.id === id) ?? all[0];
@@ -90,6 +103,7 @@ export const groupStatusOf = ([server = []]: readonly Row[], rows: readonly Row[
   const executed = intervalsIn(gtids, group);
   const isSinglePrimary = singlePrimary === '1';
   const primary = all.find(({ state, role }) => state === 'ONLINE' && role === 'PRIMARY');
+  const isReadOnlyPrimary = own.role === 'PRIMARY' && own.state === 'ONLINE' && readOnly === '1';
   return {
     address: own.address,
     group,
@@ -104,10 +118,13 @@ export const groupStatusOf = ([server = []]: readonly Row[], rows: readonly Row[
     unreachable: all.length - all.filter(isUp).length,
     position: String(executed.reduce((count, [first, last]) => count + last - first + 1n, 0n)),
     isCommitting: own.state === 'ONLINE' && lacks(executed, group, own.certified),
+    isReadOnlyPrimary,
+    // What it receives outside of the group doesn't reach the others.
+    channels: isMember ? channels : { ...channels, runningSources: [] },
     alarms:
       !isMember && readOnly === '0'
         ? [`${own.address ?? 'a server'} accepts writes outside of the group`]
-        : own.role === 'PRIMARY' && own.state === 'ONLINE' && readOnly === '1'
+        : isReadOnlyPrimary && !mayReplicate(channels)
           ? [`${own.address ?? 'a server'} is a primary, but read-only`]
           : [],
   };

@@ -22,7 +22,7 @@ const DEFAULT_SECONDS = 10;
  * which an isolated member keeps long after another one has taken over. While the new holder is being promoted, there is
  * no primary.
  */
-const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
+const leader: Rules<'positions' | 'receives' | 'storeContact' | 'storeContactAt'> = {
   memberId: { json: 'patroni.name' },
   groupId: { json: 'database_system_identifier' },
   nativeRole: { json: 'role' },
@@ -63,6 +63,17 @@ const leader: Rules<'positions' | 'storeContact' | 'storeContactAt'> = {
     },
   ],
   databaseState: { json: 'state', map: { running: null, unknown: 'silent' }, mapDefault: 'stopped' },
+  // A standby leader that reads an archive may just be waiting for the next file. Before 3.0.4, Patroni reports no state.
+  receives: [
+    { json: 'replication_state', map: { streaming: 'yes' }, mapDefault: 'unknown' },
+    { json: 'patroni.version', map: { [String.raw`~2\..*|3\.0\.[0-3]`]: 'unknown' }, mapDefault: 'no' },
+  ],
+  sources: { derive: ({ nativeRole }) => (nativeRole === 'standby_leader' ? ['standby_cluster'] : null) },
+  runningSources: {
+    derive: ({ receives, sources }) =>
+      receives === 'no' ? [] : receives === 'yes' && isStrings(sources) ? sources : null,
+  },
+  isPrimaryCluster: { derive: ({ role, sources }) => role === 'leader' && sources === null },
   confirmsWrites: { json: 'tags.nosync', map: { true: false }, mapDefault: null },
   // The member's clock may be wrong, so only changes of this time count.
   storeContact: { json: 'dcs_last_seen' },

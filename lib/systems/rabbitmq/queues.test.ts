@@ -21,17 +21,24 @@ const replicated = (type: string, members: readonly string[]) => ({
  * of streams.
  * @returns whether `n3` may stop, and the queues that are without a leader after it was killed
  */
-const outcomeFor = (queue: {
-  readonly node?: string | undefined;
-  readonly type: string;
-  readonly members?: readonly string[];
-}): string[] => {
+const outcomeFor = (
+  queue: {
+    readonly node?: string | undefined;
+    readonly type: string;
+    readonly members?: readonly string[];
+  },
+  isOfCheck = false,
+): string[] => {
   const answers: string[] = [];
   const moments = simulate(rabbitmq, {
     port: 15_692,
     endMs: 50_000,
     killed: { n3: 20_000 },
-    settings: { basic_auth: { username: 'quorate', password: 'q' } },
+    settings: { basic_auth: { username: 'quorate', password: 'q' }, ...(isOfCheck && { write_check: {} }) },
+    serve: ({ write }, tMs) =>
+      write === null
+        ? { outcome: 'ok', did: 'read' }
+        : { outcome: tMs < 20_000 ? 'ok' : 'failed', did: 'write' },
     inspect: (state, at, tMs) =>
       void (tMs === 19_000 && answers.push(summaryOf(ask(state, at, { node: ['n3'] })))),
     respond: (member, target, tMs) => {
@@ -61,7 +68,8 @@ const outcomeFor = (queue: {
       return { body: JSON.stringify(list) };
     },
   });
-  const { sentence } = moments.at(-1)?.cluster.status ?? assert.fail();
+  const { sentence, findings = [] } = moments.at(-1)?.cluster.status ?? assert.fail();
+  if (isOfCheck) return findings.map(({ kind }) => kind).filter((kind) => kind.includes('write'));
   return [...answers, sentence.code === 'verdict.groups-leaderless' ? String(sentence.params.names) : 'none'];
 };
 
@@ -123,4 +131,9 @@ test('while the API hangs at several nodes, as it does when one is cut off, no m
   };
   assert.deepEqual(statusWith(['n1', 'n2', 'n3']), ['unknown', { optimistic: 1, pessimistic: 0 }]);
   assert.deepEqual(statusWith(['n1']), ['healthy', { optimistic: 1, pessimistic: 1 }]);
+});
+
+void test('a failing write check is a partial outage if that is explained by some queues without a leader', () => {
+  assert.deepEqual(outcomeFor(replicated('quorum', ['r@3']), true), ['some-writes-fail']);
+  assert.deepEqual(outcomeFor(replicated('quorum', ALL), true), ['write-fails']);
 });

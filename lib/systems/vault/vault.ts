@@ -39,6 +39,13 @@ const leader: Rules = {
 const health: Rules<'clusterId'> = {
   clusterId: { json: 'cluster_id' },
   groupId: { field: 'clusterId' },
+  // A performance secondary serves clients, and keeps its tokens to itself.
+  sources: { strings: 'replication_dr_mode', match: '^(secondary)$', as: 'disaster recovery' },
+  isPrimaryCluster: {
+    json: '[?standby=false].replication_dr_mode',
+    map: { secondary: false },
+    mapDefault: true,
+  },
   peers: {
     peers: { json: '[?standby=true]' },
     fields: {

@@ -265,6 +265,24 @@ groups:
         annotations:
           summary: The write check of {{ $labels.cluster }} can’t run.
           description: Check its address, its credentials and its permissions.
+      - alert: StandbyNotReplicating
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"standby-stopped"})
+        for: 1m30s
+        keep_firing_for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} doesn’t replicate from its source."
+          description: It falls behind, so a failover to it would lose data. It gets no write check.
+      - alert: ClusterReadOnly
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"read-only-unexplained"})
+        for: 10s
+        keep_firing_for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} is read-only, and Quorate can’t tell whether it is a standby."
+          description: If it is none, its clients can’t write. Grant REPLICATION CLIENT to Quorate’s user.
       - alert: LoginRefused
         expr: max by (cluster) (quorate_cluster_finding{kind=~"login-refused"})
         for: 15s

@@ -1,4 +1,5 @@
 import { ClientError } from '#lib/probes/client-attempt.ts';
+import { assertNoChannels } from '#lib/systems/mysql/network/channel-reader.ts';
 import { inSession } from '#lib/systems/mysql/network/session.ts';
 import type { Rows } from '#lib/systems/mysql/network/session.ts';
 import { COMMIT, READ, writeOf } from '#lib/systems/mysql/network/statements.ts';
@@ -6,12 +7,13 @@ import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { STATUS_QUERY } from '../status.ts';
 import type { Variables } from '../status.ts';
+import { hasReplicaSigns } from './replica-signs.ts';
 
 const statusOf = async (rows: Rows): Promise<Variables> =>
   new Map((await rows(STATUS_QUERY)).map(([name = '', value = '']) => [name, value]));
 
 export const client: SystemClient = {
-  read: inSession(async (rows) => {
+  read: inSession(async ({ rows }) => {
     // That setting spares queries without a real table, and our user may read no other.
     const [[rejected] = []] = await rows('SELECT @@wsrep_reject_queries');
     if (rejected?.startsWith('ALL') === true) throw new ClientError('failed', 'wsrep_reject_queries is set');
@@ -21,14 +23,17 @@ export const client: SystemClient = {
     await rows(READ);
     return {};
   }),
-  write: inSession(async (rows, attempt) => {
+  write: inSession(async (connection, attempt) => {
+    const { rows } = connection;
     const statement = writeOf(attempt);
-    const isPrimary = (await statusOf(rows)).get('wsrep_cluster_status') === 'Primary';
+    const status = await statusOf(rows);
+    const isPrimary = status.get('wsrep_cluster_status') === 'Primary';
     if (!isPrimary) throw new ClientError('failed', 'it isn’t in the primary component');
     // A write that isn't replicated would leave this server with other data than the rest.
     const [[isReplicated] = []] = await rows('SELECT @@wsrep_on');
     if (isReplicated !== '1') throw new ClientError('failed', 'wsrep_on is off');
-    await rows(statement);
+    if (await hasReplicaSigns(connection)) await assertNoChannels(connection, attempt.clock);
+    await rows(statement(status.get('wsrep_cluster_state_uuid') ?? ''));
     await rows(COMMIT);
     return {};
   }),

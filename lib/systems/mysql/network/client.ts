@@ -1,24 +1,31 @@
 import { ClientError } from '#lib/probes/client-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
+import { SERVER_QUERY } from '../group-status.ts';
+import { assertNoChannels } from './channel-reader.ts';
+import { hasReplicaSigns } from './replica-signs.ts';
 import { inSession } from './session.ts';
 import { COMMIT, READ, writeOf } from './statements.ts';
 
-const OWN_STATE = `SELECT MEMBER_STATE, MEMBER_ROLE FROM performance_schema.replication_group_members
-  WHERE MEMBER_ID = @@server_uuid`;
+const MEMBERS =
+  'SELECT MEMBER_ID, MEMBER_STATE, MEMBER_ROLE FROM performance_schema.replication_group_members';
 
 export const client: SystemClient = {
-  read: inSession(async (rows) => {
+  read: inSession(async ({ rows }) => {
     await rows(READ);
     return {};
   }),
-  write: inSession(async (rows, attempt) => {
+  write: inSession(async (connection, attempt) => {
+    const { rows } = connection;
     const statement = writeOf(attempt);
-    const [[state, role] = []] = await rows(OWN_STATE);
+    const [server, members] = [await rows(SERVER_QUERY), await rows(MEMBERS)];
+    const [[own, group = ''] = []] = server;
+    const [, state, role] = members.find(([id]) => id === own) ?? [];
     // A server that has written by itself can't join its group again.
     if (state !== 'ONLINE' || role !== 'PRIMARY')
       throw new ClientError('failed', 'it isn’t a primary of its group');
-    await rows(statement);
+    if (await hasReplicaSigns(connection, server, members)) await assertNoChannels(connection, attempt.clock);
+    await rows(statement(group));
     await rows(COMMIT);
     return {};
   }),

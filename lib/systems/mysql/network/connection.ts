@@ -9,6 +9,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
+import type { NamedRow } from '../channels.ts';
+
 export interface MysqlPlace {
   readonly host: string;
   readonly port: number;
@@ -24,6 +26,8 @@ type Row = readonly string[];
 export interface MysqlConnection {
   /** A query's rows, each as the texts in its columns; `NULL` is an empty text. */
   readonly rows: (query: string) => Promise<readonly Row[]>;
+  readonly namedRows: (query: string) => Promise<readonly NamedRow[]>;
+  readonly logInAgain: () => Promise<void>;
   readonly onClose: (closed: () => void) => void;
 }
 
@@ -34,16 +38,22 @@ const loginOf = (authorization: string | null): { readonly user: string; readonl
   return { user: text.slice(0, colon), password: text.slice(colon + 1) };
 };
 
-const query = (connection: Connection, sql: string): Promise<readonly Row[]> =>
+interface Table {
+  readonly names: readonly string[];
+  readonly rows: readonly Row[];
+}
+
+const query = (connection: Connection, sql: string): Promise<Table> =>
   new Promise((resolve, reject) => {
-    connection.query({ sql, rowsAsArray: true }, (error, rows) => {
+    connection.query({ sql, rowsAsArray: true }, (error, rows, columns = []) => {
       if (error !== null) reject(error);
       else
-        resolve(
-          (Array.isArray(rows) ? rows : []).flatMap((row): Row[] =>
+        resolve({
+          names: columns.map(({ name }) => name),
+          rows: (Array.isArray(rows) ? rows : []).flatMap((row): Row[] =>
             Array.isArray(row) ? [row.map((value: unknown) => String(value ?? ''))] : [],
           ),
-        );
+        });
     });
   });
 
@@ -91,11 +101,17 @@ export const connectMysql = async (
     if (running > 0 || stream.destroyed) return void stream.destroy();
     connection.end(() => setImmediate(() => stream.destroy()));
   };
+  const counted = <T>(request: Promise<T>): Promise<T> => {
+    running += 1;
+    return request.finally(() => (running -= 1));
+  };
   return {
-    rows: (sql) => {
-      running += 1;
-      return query(connection, sql).finally(() => (running -= 1));
+    rows: async (sql) => (await counted(query(connection, sql))).rows,
+    namedRows: async (sql) => {
+      const { names, rows } = await counted(query(connection, sql));
+      return rows.map((row) => Object.fromEntries(names.map((name, i) => [name, row[i] ?? ''])));
     },
+    logInAgain: () => counted(connection.promise().changeUser({})),
     onClose: (closed) => void stream.once('close', closed),
   };
 };

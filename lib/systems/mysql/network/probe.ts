@@ -7,11 +7,14 @@ import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
 import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import { hasReplicaSigns as hasGaleraSigns } from '#lib/systems/galera/network/replica-signs.ts';
 import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
 
 import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
+import { createChannelReader } from './channel-reader.ts';
 import { connectMysql } from './connection.ts';
 import type { MysqlConnection } from './connection.ts';
+import { hasReplicaSigns } from './replica-signs.ts';
 
 /**
  * What to ask a database server for, over MySQL's protocol: its status in a cluster of this kind, as JSON. `ping`: nothing, so that
@@ -65,17 +68,33 @@ export const refusalOfMysql = ({
 
 /** How to read each kind of status over a new connection. */
 const READERS: Readonly<
-  Record<MysqlStatus, (rows: MysqlConnection['rows'], clock: Clock) => Promise<Session['read']>>
+  Record<MysqlStatus, (connection: MysqlConnection, clock: Clock) => Promise<Session['read']>>
 > = {
-  ping: async (rows) => async () => rows('SELECT 1'),
-  galera: async (rows, clock) => {
+  ping:
+    async ({ rows }) =>
+    async () =>
+      rows('SELECT 1'),
+  galera: async (connection, clock) => {
     const pairs = async (query: string): Promise<ReadonlyMap<string, string>> =>
-      new Map((await rows(query)).map(([name = '', value = '']) => [name, value]));
+      new Map((await connection.rows(query)).map(([name = '', value = '']) => [name, value]));
     const statusOf = createStatusReader(await pairs(SETTINGS_QUERY));
-    return async () => statusOf(await pairs(STATUS_QUERY), clock.mono());
+    const readChannels = await createChannelReader(connection, clock);
+    return async () => ({
+      ...statusOf(await pairs(STATUS_QUERY), clock.mono()),
+      channels: await readChannels(() => hasGaleraSigns(connection)),
+    });
   },
-  'group-replication': async (rows) => async () =>
-    groupStatusOf(await rows(SERVER_QUERY), await rows(MEMBERS_QUERY)),
+  'group-replication': async (connection, clock) => {
+    const readChannels = await createChannelReader(connection, clock);
+    return async () => {
+      const [server, members] = [await connection.rows(SERVER_QUERY), await connection.rows(MEMBERS_QUERY)];
+      return groupStatusOf(
+        server,
+        members,
+        await readChannels(() => hasReplicaSigns(connection, server, members)),
+      );
+    };
+  },
 };
 
 /** Queries a database server for its status in a cluster. */
@@ -84,8 +103,11 @@ export const createMysqlProber = (target: WireTarget<MysqlStatus>, options: Prob
     target,
     {
       open: async ({ signal }, onSocket) => {
-        const { rows, onClose } = await connectMysql(target, options.connector, signal, onSocket);
-        return { read: await READERS[target.request](rows, options.clock), onClose };
+        const connection = await connectMysql(target, options.connector, signal, onSocket);
+        return {
+          read: await READERS[target.request](connection, options.clock),
+          onClose: connection.onClose,
+        };
       },
       describe,
     },

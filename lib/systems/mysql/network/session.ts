@@ -18,7 +18,7 @@ export type Rows = MysqlConnection['rows'];
 
 /** A request that logs in over a new connection, and leaves with `COM_QUIT`. */
 export const inSession =
-  (work: (rows: Rows, attempt: Attempt) => ReturnType<ClientRequest>): ClientRequest =>
+  (work: (connection: MysqlConnection, attempt: Attempt) => ReturnType<ClientRequest>): ClientRequest =>
   async (attempt) => {
     const { target, connector, clock, signal, keepOpen } = attempt;
     const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
@@ -37,9 +37,9 @@ export const inSession =
     const giveUp = (): void => aborted.reject(new ClientError('unreachable', 'no connection in time'));
     signal.addEventListener('abort', giveUp);
     const run = async (): ReturnType<ClientRequest> => {
-      const { rows } = await connectMysql(target, connector, signal, (each) => void (socket ??= each));
+      const connection = await connectMysql(target, connector, signal, (each) => void (socket ??= each));
       const began = clock.mono();
-      return { ...(await work(rows, attempt)), durationMs: clock.mono() - began };
+      return { ...(await work(connection, attempt)), durationMs: clock.mono() - began };
     };
     try {
       return await Promise.race([run(), aborted.promise]);

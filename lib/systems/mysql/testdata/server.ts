@@ -12,7 +12,7 @@ const HANDSHAKE = {
   characterSet: 8,
   capabilityFlags: 0xffffff,
 };
-const COLUMNS = ['Variable_name', 'Value'].map((name) => ({
+const columnOf = (name: string) => ({
   catalog: 'def',
   schema: '',
   table: '',
@@ -24,7 +24,7 @@ const COLUMNS = ['Variable_name', 'Value'].map((name) => ({
   columnType: 253,
   flags: 0,
   decimals: 0,
-}));
+});
 export const GALERA_STATUS = {
   wsrep_provider_name: 'Galera',
   wsrep_cluster_status: 'Primary',
@@ -40,11 +40,23 @@ interface Login {
   readonly authToken: Buffer;
 }
 
+/** A row, rows with the names of their columns, or the number of an error. */
+export type Answer = readonly string[] | { readonly rows: readonly Readonly<Record<string, string>>[] } | number;
+
+const usualAnswer = (sql: string, status: Readonly<Record<string, string>>): Answer => {
+  if (/^SHOW (?:ALL SLAVES|REPLICA)/.test(sql)) return { rows: [] };
+  if (sql.includes('Slaves_running')) return ['Slaves_running', '0'];
+  if (sql.includes('@@gtid_slave_pos')) return [''];
+  if (sql.includes('@@version')) return [HANDSHAKE.serverVersion];
+  if (sql.includes('GLOBAL STATUS')) return { rows: Object.entries(status).map(([name, value]) => ({ name, value })) };
+  return sql.includes('@@wsrep_on') ? ['1'] : ['wsrep_node_name', 'g1'];
+};
+
 /** A server with MySQL's protocol, which accepts one user with any password. */
 export const serveMysql = async (
   status: Readonly<Record<string, string>>,
-  /** A row of two texts, or the number of an error; undefined: the usual answer. */
-  answer: (sql: string) => readonly [string, string] | number | undefined = () => undefined,
+  /** Undefined: the usual answer. */
+  answer: (sql: string) => Answer | undefined = () => undefined,
 ) => {
   const queries: string[] = [];
   const connections: Connection[] = [];
@@ -71,11 +83,11 @@ export const serveMysql = async (
     connection.on('query', (sql: string) => {
       connection.sequenceId = 1;
       queries.push(sql);
-      const own = answer(sql) ?? (sql.includes('@@wsrep_on') ? ['1', ''] : ['wsrep_node_name', 'g1']);
+      const own = answer(sql) ?? usualAnswer(sql, status);
       if (typeof own === 'number') connection.writeError({ code: own, message: `error ${own}` });
       else {
-        const rows = sql.includes('GLOBAL STATUS') ? Object.entries(status) : [own];
-        connection.writeTextResult(rows.map(([name, value]) => ({ Variable_name: name, Value: value })), COLUMNS);
+        const rows = 'rows' in own ? own.rows : [Object.fromEntries(own.map((value, i) => [`c${i}`, value]))];
+        connection.writeTextResult([...rows], Object.keys(rows[0] ?? { none: '' }).map(columnOf));
       }
       connection.sequenceId = 0;
     });

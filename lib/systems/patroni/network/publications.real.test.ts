@@ -74,6 +74,19 @@ void describe('PostgreSQL’s write check beside logical replication', { skip: N
       30_000,
     );
 
+  void test('a subscriber gets the write, unless its subscription fills that table', async () => {
+    const publisher = await createDatabase('CREATE PUBLICATION everything FOR ALL TABLES');
+    const subscriber = await subscribe(publisher);
+    await subscriber.sql('CREATE SCHEMA quorate AUTHORIZATION quorate');
+    assert.equal((await subscriber.write()).outcome, 'ok');
+    await publisher.sql(`CREATE TABLE ${TABLE} ${COLUMNS}`);
+    await subscriber.sql(
+      `ALTER SUBSCRIPTION ${subscriber.name} REFRESH PUBLICATION WITH (copy_data = false)`,
+    );
+    assertDeclined(await subscriber.write(), /a subscription fills it/);
+    await subscriber.sql(`DROP SUBSCRIPTION ${subscriber.name}`);
+  });
+
   void test('a subscriber to all tables keeps receiving rows, and the table isn’t created', async () => {
     const db = await createDatabase('CREATE PUBLICATION everything FOR ALL TABLES');
     const subscriber = await subscribe(db);

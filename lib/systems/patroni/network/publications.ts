@@ -6,10 +6,10 @@ import { ClientError } from '#lib/probes/client-attempt.ts';
 /** Values of `server_version_num`. */
 const SINCE = { publications: 100_000, publishedSchemas: 150_000 } as const;
 
-/** Something that passes a table's changes on to others. */
+/** Something that passes a table's changes on to others, or brings it those of another cluster. */
 interface Receiver {
   /** `database`, `schema` and `table` are publications, by what they name. */
-  readonly kind: 'database' | 'slot' | 'schema' | 'table';
+  readonly kind: 'database' | 'slot' | 'schema' | 'table' | 'subscription';
   readonly name: string;
   /** Whether the table exists. */
   readonly is_left: boolean;
@@ -39,7 +39,8 @@ const receiversOf = (name: string, version: number): string => {
 WHERE database = pg_catalog.current_database() AND plugin <> 'pgoutput'`;
   const tables = `SELECT 'database', pubname FROM pg_catalog.pg_publication WHERE puballtables
 UNION ALL SELECT 'table', pubname FROM pg_catalog.pg_publication p
-JOIN pg_catalog.pg_publication_rel ON prpubid = p.oid WHERE prrelid IN (${familyOf(oid)})`;
+JOIN pg_catalog.pg_publication_rel ON prpubid = p.oid WHERE prrelid IN (${familyOf(oid)})
+UNION ALL SELECT 'subscription', '' FROM pg_catalog.pg_subscription_rel WHERE srrelid IN (${familyOf(oid)})`;
   const schemas = `SELECT 'schema', pubname FROM pg_catalog.pg_publication p
 JOIN pg_catalog.pg_publication_namespace ON pnpubid = p.oid WHERE pnnspid IN (
   SELECT relnamespace FROM pg_catalog.pg_class WHERE oid = ANY (ARRAY(${familyOf(oid)}))
@@ -58,9 +59,15 @@ const REMEDIES: Readonly<Record<Receiver['kind'], string>> = {
   slot: OTHER_DATABASE,
   schema: 'set write_check.name to a table in a schema that isn’t published',
   table: 'set write_check.name to a table that isn’t published',
+  subscription: 'set write_check.name to another table',
 };
 
 const refusalOf = (table: string, { kind, name, is_left: isLeft }: Receiver): ClientError => {
+  if (kind === 'subscription')
+    return new ClientError(
+      'denied',
+      `Quorate doesn’t write to ${table}, because a subscription fills it, and would stop at a conflict; ${REMEDIES[kind]}`,
+    );
   const sender = `the ${kind === 'slot' ? 'replication slot' : 'publication'} ${escapeIdentifier(name)}`;
   // While it is published, a subscriber that lacks it can't subscribe or refresh.
   const cleanUp = isLeft ? ', and drop the old table' : '';
@@ -80,7 +87,7 @@ export const assertUnpublished = async (session: Client, table: string): Promise
   const receivers = receiversOf(table, Number(rows[0]?.server_version_num));
   // The first kinds cover the whole database, so their remedy also helps with the others.
   const found = await session.query<Receiver>(
-    `${receivers} ORDER BY kind IN ('schema', 'table'), kind, name LIMIT 1`,
+    `${receivers} ORDER BY kind IN ('schema', 'table', 'subscription'), kind, name LIMIT 1`,
   );
   const [receiver] = found.rows;
   if (receiver !== undefined) throw refusalOf(table, receiver);

@@ -61,7 +61,11 @@ const CHECKS = [
 
 const http = await SERVERS.http();
 const group = await serveMysql({}, (sql) =>
-  sql.includes('@@server_uuid') ? ['ONLINE', 'PRIMARY'] : undefined,
+  sql.includes('MEMBER_STATE')
+    ? ['a', 'ONLINE', 'PRIMARY']
+    : sql.includes('@@server_uuid')
+      ? ['a', 'g']
+      : undefined,
 );
 const login = { basic_auth: { username: 'quorate', password: 'secret' } };
 const writingTo = (port: number) => ({ write_check: { address: `127.0.0.1:${port}`, ...login } });

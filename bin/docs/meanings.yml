@@ -39,7 +39,7 @@ keys:
   heartbeats.*.pull.body_matches: An RE2 pattern that a part of the response must match.
   heartbeats.*.pull.body_json: Values that the response must have, by paths such as `checks.0.status`.
   heartbeats.*.pull.max_response_time: A slower response fails. The time includes connecting.
-  heartbeats.*.tcp: Probe by opening a connection. It has no settings, so write `{}`.
+  heartbeats.*.tcp: Probe by opening a connection. Write `{}`, or give a login for MySQL.
   heartbeats.*.push: The nodes [send heartbeats](../heartbeats.md#pushed-heartbeats) themselves.
   heartbeats.*.push.interval: How often they send one.
   heartbeats.*.push.closed: Accept only the job’s targets. Otherwise a node is added with its first heartbeat.

@@ -13,6 +13,7 @@ import type { ScrapeTarget } from '#lib/metrics/scrape/target.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
+import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { maskUrl } from '#lib/model/rights/secret.ts';
@@ -20,6 +21,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Discovered } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
+import { logInAndLeave } from '#lib/systems/service/mysql-login.ts';
 import { probeOnce } from '#lib/systems/service/probe-once.ts';
 
 import { error, ok, unknown, warning } from './result.ts';
@@ -74,6 +76,22 @@ const connect = async (connector: Connector, url: string, access: Access): Promi
   }
 };
 
+const logIn = async (
+  connector: Connector,
+  address: HostPort,
+  access: Access,
+  isTls: boolean,
+): Promise<CheckResult> => {
+  const place = { host: hostOf(address), port: portOf(address, 80), access, isTls };
+  const socket = connector.tcp(place.host, place.port).on('error', () => undefined);
+  socket.setTimeout(CONNECT_MS, () => socket.destroy(new Error('no response in time')));
+  await once(socket, 'connect');
+  const refusal = await logInAndLeave(place, connector, socket);
+  return refusal === null
+    ? ok('accepts the login')
+    : error(refusal.error, 'correct basic_auth or tls_config');
+};
+
 /** gRPC and DNS checks change nothing, so they are sent. For the others, a connection must do. */
 const tryCheck = async (
   connector: Connector,
@@ -82,6 +100,8 @@ const tryCheck = async (
   address: HostPort,
 ): Promise<CheckResult> => {
   const own = pull.ipVersion === undefined ? connector : connector.withFamily(pull.ipVersion);
+  if (pull.kind === 'tcp' && pull.mysql !== undefined)
+    return logIn(own, address, pull.mysql, pull.tls !== undefined);
   if (pull.kind === 'tcp') return connect(own, `http://${address}`, OPEN_ACCESS);
   if (pull.kind === 'http') return connect(own, `${pull.scheme}://${address}`, pull.access ?? OPEN_ACCESS);
   const clock = { wall: () => Date.now(), mono: () => performance.now() };

@@ -25,7 +25,11 @@ export const Silent = ({ node }: { node: NodeRowDto }) => {
   const t = useTranslations();
   const now = useNow();
   if (node.state === 'unknown')
-    return <span className="text-ink-3">{node.failure?.kind === 'delayed' ? '?' : t('fleet.never')}</span>;
+    return (
+      <span className="text-ink-3">
+        {['delayed', 'paused'].includes(node.failure?.kind ?? '') ? '?' : t('fleet.never')}
+      </span>
+    );
   if (now === 0) return null;
   if (node.silentSince === null)
     return <span className="text-ink-3">{node.state === 'down' ? '?' : t('fleet.on-time')}</span>;

@@ -139,7 +139,7 @@ const Page = ({ node }: { node: NodeDto }) => {
   const isLong =
     !isMaintained(node) &&
     node.failure !== undefined &&
-    node.failure.kind !== 'delayed' &&
+    !['delayed', 'paused'].includes(node.failure.kind) &&
     !node.flags.includes('withheld') &&
     sentence.length > 80;
   const isWell = isMaintained(node) || (shownState(node) === 'up' && !node.flags.includes('withheld'));
@@ -159,7 +159,9 @@ const Page = ({ node }: { node: NodeDto }) => {
             <Conditions node={node} />
             {isLong && node.failure !== undefined && t('check.reason', { ...node.failure })}
             {shownState(node) !== 'degraded' &&
-              (node.failure === undefined || node.flags.includes('withheld')) &&
+              (node.failure === undefined ||
+                node.failure.kind === 'paused' ||
+                node.flags.includes('withheld')) &&
               node.suspicion.explain.text}
             {node.suspicion.limitedBy !== null && node.state === 'suspect' && (
               <span className="tag ml-2" title={node.suspicion.limitedBy.text} data-testid="limited">

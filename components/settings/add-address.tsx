@@ -163,7 +163,8 @@ const WatchForm = ({
         name,
         ...(title.trim() === '' ? {} : { title }),
         ...(suggestedMs === null || chosenMs === null ? {} : { intervalMs: chosenMs }),
-        ...(takesCredentials(kind) ? { credentials } : {}),
+        // They may have been entered to detect another system at that port.
+        ...((kind === 'tcp' ? report.isMysql === true : takesCredentials(kind)) ? { credentials } : {}),
         ...(NEEDS_STORE.includes(kind) && dependsOn.length > 0 ? { dependsOn } : {}),
         ...(keepMetrics && servesMetrics(kind) ? { keepMetrics } : {}),
         ...check,
@@ -295,6 +296,9 @@ export const WatchAddress = ({
   };
   const seen = useAddressReport(address, credentials);
   const found = seen.report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
+  // It outlasts the probes that follow a change of credentials, so that their fields stay in place.
+  const [isMysql, setMysql] = useState(false);
+  if (seen.report !== undefined && (seen.report.isMysql === true) !== isMysql) setMysql(!isMysql);
   const parsed = parseTargetUrl(address);
   const url = parsed.ok ? parsed.url : null;
   const enter = (next: Credentials): void => {
@@ -326,6 +330,7 @@ export const WatchAddress = ({
       {(entered !== null || seen.report?.missing !== undefined) && (
         <CredentialFields
           kind={seen.report?.missing?.system ?? found[0]?.kind}
+          isMysqlLogin={isMysql}
           value={credentials}
           isTls={(seen.report ?? url)?.scheme === 'https'}
           onChange={enter}

@@ -14,12 +14,14 @@ export const CredentialFields = ({
   value,
   isTls,
   kind,
+  isMysqlLogin = kind === 'tcp',
   onChange,
 }: {
   value: Credentials;
   isTls: boolean;
   /** The kind of the target, as far as it is known. */
   kind: string | undefined;
+  isMysqlLogin?: boolean;
   onChange: (value: Credentials) => void;
 }) => {
   const t = useTranslations();
@@ -31,6 +33,7 @@ export const CredentialFields = ({
   });
   return (
     <div className="grid gap-3">
+      {isMysqlLogin && <p className="note">{t('ui.watch.credentials.mysql')}</p>}
       {isTls &&
         (['ca', 'cert', 'key'] as const).map((name) => (
           <Field key={name} label={t(`ui.watch.credentials.${name}`)}>
@@ -46,7 +49,7 @@ export const CredentialFields = ({
       <Field label={t('ui.watch.credentials.username')}>
         <input className="field" autoComplete="off" {...propsOf('username')} />
       </Field>
-      {(['password', 'token'] as const).map((name) => (
+      {(isMysqlLogin ? (['password'] as const) : (['password', 'token'] as const)).map((name) => (
         <Field key={name} label={t(`ui.watch.credentials.${name}`)}>
           <input className="field" type="password" autoComplete="new-password" {...propsOf(name)} />
         </Field>
@@ -67,7 +70,7 @@ export const CredentialFields = ({
           </select>
         </Field>
       )}
-      <details>
+      <details hidden={isMysqlLogin}>
         <summary className="cursor-pointer text-ink-2">{t('ui.watch.credentials.headers')}</summary>
         <div className="mt-3">
           <PairsField

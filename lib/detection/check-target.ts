@@ -40,7 +40,10 @@ export const checkTarget = (pull: PullConfig, address: HostPort): Pick<ProbeSpec
     };
   }
   if (pull.kind === 'tcp')
-    return { url: `tcp://${address}`, target: { ...pull, host: hostOf(address), port: portOf(address, 80) } };
+    return {
+      url: `${pull.mysql === undefined ? 'tcp' : 'mysql'}://${address}`,
+      target: { ...pull, host: hostOf(address), port: portOf(address, 80) },
+    };
   const url = `${pull.scheme}://${address}${pull.path}`;
   return {
     url,

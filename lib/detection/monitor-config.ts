@@ -86,7 +86,7 @@ type ProtocolConfig =
       readonly access?: Access;
       readonly check?: HttpCheck;
     }
-  | { readonly kind: 'tcp' }
+  | { readonly kind: 'tcp'; readonly mysql?: Access; readonly tls?: Access }
   | Omit<GrpcTarget, 'host' | 'port'>
   | Omit<DnsTarget, 'host' | 'port'>;
 

@@ -55,6 +55,7 @@ export const ReportSchema = z.object({
       ageMs: span,
       status: z.int().nullable(),
       isRenewed: z.boolean().optional(),
+      isPaused: z.literal(true).optional(),
       countedBy: z.enum(['ssh', 'mysql']).optional(),
       /** Deflated. */
       body: z.base64().nullable(),

@@ -24,7 +24,7 @@ let bursts = 0;
  * and a lost host doesn't. One that was accepted is kept, because further ones would fill the backlog of the process.
  */
 export class HostConfirmation {
-  readonly #connect: () => Socket;
+  readonly #connect: () => Socket | null;
   readonly #onLost: () => void;
   readonly #takeOver: (socket: Socket) => boolean;
   readonly #attempts = new Set<Socket>();
@@ -39,11 +39,12 @@ export class HostConfirmation {
   #timer: NodeJS.Timeout | null = null;
 
   /**
+   * @param connect returns null if the server must get no connection now
    * @param onLost called when a burst of attempts has got no reply
    * @param takeOver gets an accepted connection, and returns whether it will end it
    */
   constructor(
-    connect: () => Socket,
+    connect: () => Socket | null,
     onLost: () => void,
     takeOver: (socket: Socket) => boolean = () => false,
   ) {
@@ -96,6 +97,7 @@ export class HostConfirmation {
   #attempt(): void {
     if (!hasFileFor('usual')) return;
     const socket = this.#connect();
+    if (socket === null) return;
     this.#attempts.add(socket);
     socket.once('connectionAttempt', () => (this.#unanswered += 1));
     socket.on('error', (error) => {

@@ -25,5 +25,7 @@ export interface AddressReport {
   readonly status: number | null;
   readonly error: string | null;
   readonly missing?: MissingAccess | undefined;
+  /** A TCP check can take a login there. */
+  readonly isMysql?: true;
   readonly elapsedMs: Ms;
 }

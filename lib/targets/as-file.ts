@@ -2,6 +2,7 @@ import { listsMembers } from '#lib/consensus/readings/adapter.ts';
 import { isCheck } from '#lib/model/targets/target-kinds.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { hasCredentials } from './added-target.ts';
 import type { AddedTarget, NewTarget } from './added-target.ts';
 import { dnsSettingsOf, pullSettingsOf } from './check-settings.ts';
 import { databaseSettingsOf, settingsOf } from './credentials.ts';
@@ -17,7 +18,8 @@ export const vantageOf = ({ observers = [], via = '' }: Pick<AddedTarget, 'obser
 
 const protocolOf = (target: NewTarget): object => {
   const { kind, scheme, path, grpcService: service = '', credentials } = target;
-  if (kind === 'tcp') return { tcp: {} };
+  if (kind === 'tcp')
+    return { tcp: hasCredentials(target) ? { tls: scheme === 'https', ...settingsOf(credentials) } : {} };
   if (kind === 'dns') return { dns: dnsSettingsOf(target) };
   if (kind === 'grpc') return { grpc: { service, tls: scheme === 'https', ...settingsOf(credentials) } };
   return { pull: { scheme, path, ...pullSettingsOf(target), ...settingsOf(credentials) } };

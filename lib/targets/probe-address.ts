@@ -87,7 +87,7 @@ const rankOf = (
   return path !== '/' && asked.path.startsWith(path) && status !== null && exists(status) ? -1 : 0;
 };
 
-type Seen = Pick<AddressReport, 'found' | 'status' | 'error' | 'missing'>;
+type Seen = Pick<AddressReport, 'found' | 'status' | 'error' | 'missing' | 'isMysql'>;
 
 const portFinding = (address: string): MonitoringOption => ({
   kind: 'tcp',
@@ -115,7 +115,13 @@ const detectAny = async (
   if (protocol === null || protocol === 'http') return detectByHttp(target, connector, now, access);
   let missing: MissingAccess | undefined;
   const systems = await detectSystem(member, protocol, connector, now, (wanted) => (missing = wanted));
-  return { found: [...systems.map(systemFinding), port], status: null, error: null, missing };
+  return {
+    found: [...systems.map(systemFinding), port],
+    status: null,
+    error: null,
+    missing,
+    ...(protocol === 'mysql' && { isMysql: true }),
+  };
 };
 
 const detectByHttp = async (

@@ -54,6 +54,10 @@ export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): s
   const { kind, scheme, credentials = {} } = target;
   if (hasCredentials(target) && !takesCredentials(kind))
     return `a target of the kind ${kind} takes no credentials`;
+  const isLogin =
+    credentials.username !== undefined && (credentials.token ?? credentials.headers) === undefined;
+  if (kind === 'tcp' && hasCredentials(target) && !isLogin)
+    return 'a TCP check takes only a login for MySQL or MariaDB; give a user, and no token or headers';
   if (credentials.headers !== undefined && systemOf(kind) !== null)
     return 'a cluster takes no headers; give a password or a token';
   if (credentials.saslMechanism !== undefined && kind !== 'kafka')

@@ -76,10 +76,21 @@ export const GROUPS_WITHOUT_LEADER: FindingAlert = {
 export const CLUSTER_UNKNOWN: FindingAlert = {
   name: 'ClusterUnknown',
   series: UNKNOWN,
+  unless: 'quorate_cluster_finding{kind="checks-paused"}',
   forMs: 20_000,
   severity: 'critical',
   summary: 'Quorate can’t tell whether {{ $labels.cluster }} works.',
   description: 'While this lasts, a failure of {{ $labels.cluster }} may go unnoticed.',
+};
+
+export const CHECK_NEEDS_LOGIN: FindingAlert = {
+  name: 'CheckNeedsLogin',
+  forMs: 15_000,
+  // After a restart, Quorate needs a few checks to find the delays again.
+  keepFiringForMs: 30_000,
+  severity: 'warning',
+  summary: 'The check of {{ $labels.cluster }} needs a working MySQL login.',
+  description: 'While this lasts, a failure may go unnoticed.',
 };
 
 export const MEMBER_UNREADABLE: FindingAlert = {

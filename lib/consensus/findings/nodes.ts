@@ -36,6 +36,12 @@ export const membersIn = (facts: Facts, state: NodeState): NodeId[] => {
   return found.length > 0 && lacksOnlyMaintained(facts) ? [] : found;
 };
 
+/** The nodes of a job whose checks have stopped for lack of a working login. */
+export const pausedNodes = (facts: Facts): NodeId[] =>
+  facts.cluster.system === 'heartbeats'
+    ? membersIn(facts, 'unknown').filter((node) => facts.liveness(node).failure?.kind === 'paused')
+    : [];
+
 /** The members that the margin leaves out for one reason. */
 export const membersWith = ({ uncounted }: Facts, obstacle: MemberObstacle): NodeId[] =>
   [...(uncounted?.keys() ?? [])].filter((node) => uncounted?.get(node) === obstacle);

@@ -101,6 +101,7 @@ export const failingReason =
   ({ liveness, cluster }: Facts, { nodes, subjects: [first = ''] = [] }: NamedEvidence): Text => {
     const { failure } = liveness(first);
     if (failure?.kind === 'delayed') return message('why.delayed', { nodes });
+    if (failure?.kind === 'paused') return message('why.check-paused', { nodes, error: failure.error });
     if (failure !== undefined) return message('why.failing', { list, nodes, ...failure });
     const error =
       list === 'unreadable' ? cluster.members.find(({ node }) => node === first)?.readError : null;

@@ -12,6 +12,14 @@ import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import type { PullConfig } from '../monitor-config.ts';
 import { pullConfig, pullKeys } from './pull-keys.ts';
 
+const tcpKeys = z.strictObject({
+  basic_auth: accessKeys.basic_auth.describe(
+    'The [login](../heartbeats.md#mysql-and-mariadb) for MySQL or MariaDB.',
+  ),
+  tls: flag.optional().describe('Whether that login uses TLS; by default only with `tls_config`.'),
+  tls_config: accessKeys.tls_config,
+});
+
 const grpcKeys = z.strictObject({
   service: z.string().optional().describe('The service to ask about; by default the whole server.'),
   tls: flag.optional().describe('Whether to use TLS; by default only with `tls_config`.'),
@@ -37,7 +45,7 @@ const dnsKeys = z.strictObject({
 /** The keys of a heartbeat job that say how its targets are probed. */
 export const checkKeys = {
   pull: pullKeys.optional(),
-  tcp: z.strictObject({}).nullable().optional(),
+  tcp: tcpKeys.nullish(),
   grpc: grpcKeys.nullish().describe('Probe by a [gRPC health check](../heartbeats.md#grpc-checks).'),
   dns: dnsKeys
     .optional()
@@ -57,10 +65,36 @@ type CheckKeys = z.infer<z.ZodObject<typeof checkKeys>>;
 /** The names that gRPC allows, without those that it or HTTP/2 reserves. */
 const METADATA_NAME = /^(?!grpc-|(?:te|upgrade|transfer-encoding|proxy-connection|http2-settings)$)[\w.-]+$/i;
 
-const grpcConfig = (grpc: z.infer<typeof grpcKeys>, at: Path, reader: AccessReader): PullConfig => {
-  const { service = '', tls: isTls = grpc.tls_config !== undefined } = grpc;
-  if (!isTls && grpc.tls_config !== undefined)
+const usesTls = (
+  keys: Omit<z.infer<typeof tcpKeys>, 'basic_auth'>,
+  at: Path,
+  reader: AccessReader,
+): boolean => {
+  const { tls: isTls = keys.tls_config !== undefined } = keys;
+  if (!isTls && keys.tls_config !== undefined)
     reader.report([...at, 'tls'], 'tls_config needs TLS; remove it, or set tls: true');
+  return isTls;
+};
+
+const tcpConfig = (tcp: z.infer<typeof tcpKeys>, at: Path, reader: AccessReader): PullConfig => {
+  const isTls = usesTls(tcp, at, reader);
+  if (tcp.basic_auth === undefined) {
+    if (isTls)
+      reader.report(
+        at,
+        'a TCP check uses TLS only to log in to MySQL; add basic_auth, or remove the TLS settings',
+      );
+    return { kind: 'tcp' };
+  }
+  if ((tcp.basic_auth.username ?? tcp.basic_auth.username_file) === undefined)
+    reader.report([...at, 'basic_auth'], 'the login for MySQL has no user; give username');
+  const mysql = reader.read(tcp, at);
+  return { kind: 'tcp', mysql, ...(isTls && { tls: mysql }) };
+};
+
+const grpcConfig = (grpc: z.infer<typeof grpcKeys>, at: Path, reader: AccessReader): PullConfig => {
+  const { service = '' } = grpc;
+  const isTls = usesTls(grpc, at, reader);
   for (const name of Object.keys(grpc.http_headers))
     if (!METADATA_NAME.test(name))
       reader.report([...at, 'http_headers', name], `gRPC metadata can’t have the name ${name}; remove it`);
@@ -70,7 +104,7 @@ const grpcConfig = (grpc: z.infer<typeof grpcKeys>, at: Path, reader: AccessRead
 };
 
 const protocolConfig = ({ pull, tcp, grpc, dns }: CheckKeys, at: Path, reader: AccessReader): PullConfig => {
-  if (tcp !== undefined) return { kind: 'tcp' };
+  if (tcp !== undefined) return tcpConfig(tcp ?? {}, [...at, 'tcp'], reader);
   if (grpc !== undefined) return grpcConfig(grpc ?? grpcKeys.parse({}), [...at, 'grpc'], reader);
   if (dns === undefined) return pullConfig(pull ?? pullKeys.parse({}), [...at, 'pull'], reader);
   const problem = answersProblem(dns);

@@ -283,6 +283,10 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     if (answer.outcome === 'ok') {
       takeResponse(options, entry, answer);
       heard(entry, answer.monoAt, incarnationOf(answer), at);
+    } else if (answer.isPaused === true) {
+      entry.runtime.record(answer);
+      entry.runtime.pause(answer.monoAt, answer.error ?? '');
+      evaluate(entry, at);
     } else if (takeFailure(options, entry, spec, answer)) evaluate(entry, at);
   };
 

@@ -100,10 +100,12 @@ export class NodeRuntime {
   #isCrashTolerated = false;
   #incarnation: Incarnation;
   /** Since when a first heartbeat has been expected. */
-  readonly #expectedSince: Ms;
+  #expectedSince: Ms;
   #failed: FailedChecks | null = null;
   /** Stands until the next probe or heartbeat. */
   #restoredFailure: CheckFailure | undefined;
+  /** Why its check has stopped. It stands until the node is heard or down. */
+  #pause: CheckFailure | undefined;
   /** What the observer that probes it instead of us has said last. */
   #adopted: Sighting | null = null;
 
@@ -126,10 +128,12 @@ export class NodeRuntime {
     this.#lastHeard = lastHeardOf(restored, now);
     this.#isCrashed =
       this.#state === 'down' && restored?.certainty.kind === 'certain' && restored.failure?.kind !== 'answer';
-    this.#restoredFailure = restored?.failure;
+    if (restored?.failure?.kind === 'paused') this.#pause = restored.failure;
+    else this.#restoredFailure = restored?.failure;
     // Our restart gives no new grace period to a node that fails before and after it.
     this.#expectedSince =
-      now.mono - (restored?.failure === undefined ? 0 : Math.max(0, now.wall - restored.since));
+      now.mono -
+      (restored === null || this.#restoredFailure === undefined ? 0 : Math.max(0, now.wall - restored.since));
     this.#incarnation = restored?.incarnation ?? { id: null, startedAt: null };
   }
 
@@ -151,6 +155,7 @@ export class NodeRuntime {
     this.#hasLearned = true;
     this.#failed = null;
     this.#restoredFailure = undefined;
+    this.#pause = undefined;
     this.#isCrashed = false;
     if (reported !== null && (reported.id !== null || reported.startedAt !== null))
       this.#incarnation = reported;
@@ -159,6 +164,20 @@ export class NodeRuntime {
     this.#evidence.outcome(at, 'ok', true);
     this.#verdict.heard(at, restarted);
     return restarted;
+  }
+
+  /** A probe wasn't sent. That is no silence, so the node is judged like a new one when its check goes on. */
+  pause(at: Ms, error: string): void {
+    if (this.#pause?.error !== error) this.#pause = { kind: 'paused', error };
+    this.#lastHeard = Number.NaN;
+    this.#expectedSince = at;
+    this.#failed = null;
+    this.#hasLearned = this.#isSteady = this.#isCrashed = this.#isCrashTolerated = false;
+    this.#verdict.paused();
+  }
+
+  isPaused(): boolean {
+    return this.#pause !== undefined;
   }
 
   /** Another endpoint reported when the process started. @returns whether the process was restarted */
@@ -269,6 +288,7 @@ export class NodeRuntime {
   evaluate(at: Ms, withheld: boolean, hold: boolean, isUnreadable = false): Decision {
     const phi = this.#isCrashTolerated ? CRASHED_PHI : (this.#silencePhi(at) ?? 0);
     const isFailing = this.#isFailing(at);
+    if (this.#isCrashed || (isFailing && !hold)) this.#pause = undefined;
     const failure = this.#failure(at);
     const decision = this.#verdict.evaluate({
       at,
@@ -283,6 +303,7 @@ export class NodeRuntime {
     if (decision.state !== 'down') this.#isCrashed = false;
     else if (this.#state !== 'down') {
       this.#isCrashTolerated = false;
+      this.#pause = undefined;
       if (this.#hasLearned && !this.isMaintained) this.conditions.stability.wentDown(at);
     }
     this.#state = decision.state;
@@ -439,6 +460,7 @@ export class NodeRuntime {
 
   #failure(at: Ms): CheckFailure | undefined {
     if (this.#adopted !== null) return this.#adopted.decision.failure;
+    if (this.#pause !== undefined) return this.#pause;
     if (this.#failed === null)
       return this.#restoredFailure ?? (this.#isFailing(at) ? NO_HEARTBEAT : undefined);
     const { failure, sign, last } = this.#failed;

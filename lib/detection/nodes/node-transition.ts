@@ -52,6 +52,7 @@ const draft = (
   if (failure !== undefined && (state !== before.state || failure.error !== before.failure?.error)) {
     const [kind, severity] = state === before.state ? EVENT.unknown : EVENT[state];
     if (failure.kind === 'delayed') return [kind, severity, message('node.delayed', { node })];
+    if (failure.kind === 'paused') return [kind, 'warning', message('node.paused', { node })];
     return [kind, severity, message('node.failing', { node, state, ...failure })];
   }
   if (after.state !== before.state) {

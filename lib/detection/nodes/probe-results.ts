@@ -84,7 +84,7 @@ export const takeFailure = (
   const isSeed = isUnprovenSeed(entry, registry.nodes);
   const witnessed = witnesses.verdictOn(runtime.plan, runtime.lastHeard(), monoAt);
   // A TCP check holds no connection whose end would show a crash, and asks for nothing but the port.
-  const hasClosed = isPortCheck(spec.target) && runtime.lastHeard() !== null;
+  const hasClosed = isPortCheck(spec.target) && (runtime.lastHeard() !== null || runtime.isPaused());
   const isRefusalProof =
     hasClosed || answer.isHeldWorking === true || (!isSeed && hostAnswers(registry, entry, monoAt));
   const isProved = runtime.failed(answer, isRefusalProof, witnessed !== null);

@@ -53,6 +53,8 @@ export interface Verdict {
   crashed(at: Ms): void;
   /** Another monitor has found it DOWN, and we can't judge its silence. */
   missedElsewhere(): void;
+  /** It is no longer checked. */
+  paused(): void;
   evaluate(observed: Observed): Decision;
 }
 
@@ -172,6 +174,7 @@ export const createVerdict = (
       recovery = null;
     },
     missedElsewhere: () => becomes('down', downAt),
+    paused: () => becomes('unknown', 0),
     evaluate: (observed) => {
       judgeSilence(observed);
       const flags = flagsOf(observed);

@@ -39,11 +39,12 @@ const confirmationOf = (
   onLost: (answer: ProbeAnswer) => void,
 ): HostConfirmation | null => {
   const server = serverOf(target, options);
-  if (server === null) return null;
+  // A check with a login must cause no failed ones, as plain connections would.
+  if (server === null || 'mysql' in target) return null;
   const { where, greeter } = server;
   const error = `${where} answers no attempt to connect`;
   return new HostConfirmation(
-    () => greeter().connect(),
+    () => (greeter().mayConnect() ? greeter().connect() : null),
     () => onLost({ ...provisionalTimeout(options.clock, error), accepted: false, isHostLost: true }),
     (socket) => {
       if (!countsConnections(greeter().protocol)) return false;

@@ -11,6 +11,7 @@ export const RUNBOOKS = [
   'QuorumLost',
   'ClusterUnknown',
   'MemberUnreadable',
+  'CheckNeedsLogin',
   'NoLeader',
   'LeaderContested',
   'ClusterSplit',

@@ -43,6 +43,8 @@ type ProtocolTarget =
       readonly first?: string | undefined;
       /** Closes our side of the connection after the text. Absent: the server closes it after its reply. */
       readonly isLast?: true;
+      /** For a probe that only connects: the login with which it answers the greeting of MySQL. */
+      readonly mysql?: Access;
       /** Absent: without TLS. */
       readonly tls?: Access;
     }

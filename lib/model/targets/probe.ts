@@ -34,6 +34,8 @@ export interface ProbeAnswer {
   readonly isCopy?: true;
   /** No request was sent, and an earlier failure stands. So it doesn't show that the network works. */
   readonly isRepeated?: true | undefined;
+  /** The check has stopped for lack of a working login, so the state of its server is unknown. */
+  readonly isPaused?: true | undefined;
   /** The server of a TCP check holds each connection against us, so it must be checked less often. */
   readonly countedBy?: 'ssh' | 'mysql' | undefined;
   /** A new connection was asked for, so the prober has remembered nothing from earlier responses. */

@@ -9,7 +9,7 @@ export const isCheck = (kind: string): boolean => CHECK_KINDS.some((each) => eac
 /** Whether targets of a kind are scraped for metrics. All others are probed. */
 export const isScraped = (kind: string): boolean => kind === 'prometheus' || kind === 'exporter';
 
-export const takesCredentials = (kind: string): boolean => kind !== 'tcp' && kind !== 'dns';
+export const takesCredentials = (kind: string): boolean => kind !== 'dns';
 
 /** The error for any attempt to configure a ping. */
 export const NO_ICMP =

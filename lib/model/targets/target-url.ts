@@ -111,7 +111,8 @@ interface Shown extends UrlSettings {
 export const urlSchemeOf = ({ kind, scheme }: Pick<Shown, 'kind' | 'scheme'>): string => {
   if (kind === 'grpc') return scheme === 'https' ? 'grpcs' : 'grpc';
   if (kind.startsWith('redis')) return scheme === 'https' ? 'rediss' : 'redis';
-  return kind === 'dns' || kind === 'tcp' ? kind : scheme;
+  if (kind === 'tcp') return scheme === 'https' ? 'tls' : 'tcp';
+  return kind === 'dns' ? kind : scheme;
 };
 
 /** The URL that stands for a target. */

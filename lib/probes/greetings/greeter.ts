@@ -3,12 +3,14 @@ import type { Socket } from 'node:net';
 
 import type { Ms } from '#lib/model/time.ts';
 import { perServer } from '#lib/runtime/network/per-server.ts';
+import type { LoginAttempts, Refusal } from '#lib/runtime/network/refused-logins.ts';
 
 import { exchange } from '../client-attempt.ts';
 import { classify } from '../probe-result.ts';
+import { CheckLogins } from './check-logins.ts';
 import { countsConnections, greetingIn } from './greeting.ts';
 import type { Greeting } from './greeting.ts';
-import { finishMysqlHandshake } from './mysql-handshake.ts';
+import { asksForLogin, finishMysqlHandshake } from './mysql-handshake.ts';
 
 /** How long a server that we don't know has to speak first. */
 const LISTEN_MS: Ms = 300;
@@ -18,6 +20,16 @@ const STUCK_MS: Ms = 3000;
 const KEEP_ALIVE_MS: Ms = 1000;
 const USER = 'quorate-check';
 const MAX_USERS = 20;
+/** Closing a delayed login doesn't free the server's thread, so only waiting shows when that is free. */
+const LOGIN_MS: Ms = 86_400_000;
+
+/** A user's login for a MySQL server. */
+export interface Login {
+  /** Tells it from other logins, also by its TLS settings. */
+  readonly key: string;
+  /** Logs in over a connection whose greeting is unread, and ends it. @returns null if it wasn't refused */
+  readonly run: (socket: Socket) => Promise<Refusal | null>;
+}
 
 /** What the server at one address sends first, and how to end a connection over which we have nothing to ask. */
 export class Greeter {
@@ -28,9 +40,23 @@ export class Greeter {
   /** How many user names have led to a login that couldn't be finished. */
   #unfinished = 0;
   readonly #connect: () => Socket;
+  readonly #attemptsOf: (key: string) => LoginAttempts;
+  /** By the key of the login; null: MySQL has never greeted here. */
+  #logins: Map<string, CheckLogins> | null = null;
 
-  constructor(connect: () => Socket) {
+  constructor(connect: () => Socket, attemptsOf: (key: string) => LoginAttempts) {
     this.#connect = connect;
+    this.#attemptsOf = attemptsOf;
+  }
+
+  /** Whether the server may get a connection now that ends with this login, or without one. */
+  mayConnect(login?: Login): boolean {
+    return this.#logins?.get(login?.key ?? USER)?.mayConnect() ?? true;
+  }
+
+  /** Why it gets such connections only now and then; null: it gets all. */
+  pauseReason(login?: Login): string | null {
+    return this.#logins?.get(login?.key ?? USER)?.reason ?? null;
   }
 
   /** Opens a connection. Its errors need no handler. */
@@ -43,10 +69,11 @@ export class Greeter {
   /**
    * Ends a new connection in the way that its server minds least. One that counts connections is awaited for as long as
    * it takes, since it would count this one too.
-   * @returns its greeting; null if there was none in time, or the connection has ended before
+   * @returns its greeting, as soon as that has come; null if there was none in time, or the connection has ended before
    */
-  leave(socket: Socket): Promise<Greeting | null> {
-    if (countsConnections(this.protocol)) return this.#answer(socket.setKeepAlive(true, KEEP_ALIVE_MS));
+  leave(socket: Socket, login?: Login): Promise<Greeting | null> {
+    if (login !== undefined || countsConnections(this.protocol))
+      return this.#answer(socket, performance.now(), login);
     return this.#listen(socket, this.protocol === undefined ? LISTEN_MS : 0);
   }
 
@@ -55,6 +82,7 @@ export class Greeter {
    * @throws the error of the connection, or the reason of the signal
    */
   async learn(signal: AbortSignal): Promise<Greeting | null> {
+    if (!this.mayConnect()) return { protocol: (this.protocol = 'mysql'), ban: null };
     const socket = this.connect();
     await once(socket, 'connect', { signal }).catch((cause: unknown) => {
       socket.destroy();
@@ -65,6 +93,7 @@ export class Greeter {
 
   #listen(socket: Socket, listenMs: Ms): Promise<Greeting | null> {
     const { promise, resolve } = Promise.withResolvers<Greeting | null>();
+    const connectedAt = performance.now();
     let hasGreeted = false;
     const linger = (): void => {
       if (hasGreeted || socket.destroyed) return;
@@ -93,33 +122,57 @@ export class Greeter {
     // Most servers send nothing, and checks of their ports must stay cheap.
     socket.once('data', (bytes: Buffer) => {
       socket.pause().unshift(bytes);
-      void this.#answer(socket, () => (hasGreeted = true)).then(resolve);
+      void this.#answer(socket, connectedAt).then((greeting) => {
+        hasGreeted = greeting !== null;
+        clearTimeout(limit);
+        resolve(greeting);
+      });
     });
     if (listenMs === 0) linger();
     return promise;
   }
 
-  async #answer(socket: Socket, onGreeting?: () => void): Promise<Greeting | null> {
+  async #answer(socket: Socket, connectedAt: Ms, login?: Login): Promise<Greeting | null> {
+    socket.setKeepAlive(true, KEEP_ALIVE_MS);
     const read = (bytes: Buffer) => {
       const greeting = greetingIn(bytes);
       return greeting && { greeting, bytes };
     };
     const heard = await exchange(socket, '', read).catch(() => null); // it has closed the connection
-    if (heard !== null) {
-      this.protocol = heard.greeting.protocol;
-      onGreeting?.();
-    }
-    if (heard?.greeting.protocol === 'mysql' && socket.writable) {
-      const user = this.#unfinished === 0 ? USER : `${USER}-${this.#unfinished}`;
-      const isFinished = await finishMysqlHandshake(socket, heard.bytes, user).catch(() => false);
-      if (!isFinished) this.#unfinished = (this.#unfinished + 1) % MAX_USERS;
-    }
-    socket.destroySoon();
+    if (heard !== null) this.protocol = heard.greeting.protocol;
+    if (heard?.greeting.protocol === 'mysql' && asksForLogin(heard.bytes) && socket.writable)
+      void this.#logIn(socket, heard.bytes, performance.now() - connectedAt, login);
+    else socket.destroySoon();
     return heard?.greeting ?? null;
+  }
+
+  async #logIn(socket: Socket, greeting: Buffer, greetingMs: Ms, login?: Login): Promise<void> {
+    const key = login?.key ?? USER;
+    const logins = this.#logins?.get(key) ?? new CheckLogins(this.#attemptsOf(key), login === undefined);
+    (this.#logins ??= new Map()).set(key, logins);
+    socket.setTimeout(LOGIN_MS, () => socket.destroy());
+    if (login !== undefined) {
+      socket.unshift(greeting);
+      await logins.follow(login.run(socket), greetingMs);
+      return;
+    }
+    const user = this.#unfinished === 0 ? USER : `${USER}-${this.#unfinished}`;
+    const finished = finishMysqlHandshake(socket, greeting, user).catch(() => false);
+    const isLate = await logins.follow(
+      finished.then(() => null),
+      greetingMs,
+    );
+    // Delays are counted for each user, so another name would evade them.
+    if (!isLate && !(await finished)) this.#unfinished = (this.#unfinished + 1) % MAX_USERS;
+    socket.destroySoon();
   }
 }
 
 /** All requests to an address share what is known of its server. */
 export const greeterOf = perServer(
-  (connector, host: string, port: number) => new Greeter(() => connector.tcp(host, port)),
+  (connector, host: string, port: number) =>
+    new Greeter(
+      () => connector.tcp(host, port),
+      (key) => connector.logins.at(`${host}:${port}`, { authorization: key, tls: null }),
+    ),
 );

@@ -43,6 +43,9 @@ const loginOf = (user: string, plugin: string): Buffer => {
   return Buffer.concat([fixed, Buffer.from(`${user}\0\0${plugin}\0`)]);
 };
 
+/** False for a greeting that is an error. */
+export const asksForLogin = (greeting: Buffer): boolean => greeting[4] === PACKET.handshake;
+
 /**
  * Finishes the handshake that a MySQL or MariaDB server has begun, as a user who doesn't exist. The server denies that
  * login, but doesn't count it towards `max_connect_errors`.
@@ -55,7 +58,6 @@ export const finishMysqlHandshake = async (
   greeting: Buffer,
   user: string,
 ): Promise<boolean> => {
-  if (greeting[4] !== PACKET.handshake) return true;
   const offered = PLAIN_PLUGINS.find((name) => greeting.includes(name)) ?? 'mysql_native_password';
   let reply = await exchange(socket, encode({ sequence: 1, payload: loginOf(user, offered) }), decode);
   for (let i = 0; i < MAX_SWITCHES && reply.payload[0] === PACKET.switchPlugin; i += 1) {

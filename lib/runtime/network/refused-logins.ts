@@ -17,6 +17,8 @@ export interface Refusal {
    */
   readonly kind: 'login' | 'handshake' | 'permission';
   readonly error: string;
+  /** Absent: about 2 s. */
+  readonly firstPauseMs?: Ms;
 }
 
 /** Refusals in a row. */
@@ -31,8 +33,8 @@ interface Refused {
   readonly run: Run;
 }
 
-const pauseOf = ({ refusal, run: { count } }: Refused): Ms =>
-  Math.min(refusal.kind === 'handshake' ? Infinity : LONGEST_MS, SHORTEST_MS * 2 ** Math.max(0, count));
+const pauseOf = ({ refusal: { kind, firstPauseMs = 2 * SHORTEST_MS }, run: { count } }: Refused): Ms =>
+  Math.min(kind === 'handshake' ? Infinity : LONGEST_MS, firstPauseMs * 2 ** Math.max(-1, count - 1));
 
 /**
  * How one server has answered the requests with one login. A server may log each refusal, lock the account or ban our

@@ -15,6 +15,7 @@ const nodeSentence = ({ name, state, flags, failure, suspicion, certainty }: Nod
   if (isAlive && hasCondition(flags))
     return message(flags.includes('unstable') ? 'ui.node.unstable' : 'ui.node.degraded', { node: name });
   if (failure?.kind === 'delayed') return message('node.delayed', { node: name });
+  if (failure?.kind === 'paused') return message('node.paused', { node: name });
   if (failure !== undefined) return message('node.failing', { node: name, state, ...failure });
   if (state === 'down')
     return message(certainty.kind === 'certain' ? 'ui.node.down-certain' : 'ui.node.down-inferred', {

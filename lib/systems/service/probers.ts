@@ -28,6 +28,7 @@ import { createMysqlProber } from '../mysql/network/probe.ts';
 import { createSerfProber } from '../serf/network/probe.ts';
 import { loadClientRequest } from './clients.ts';
 import { createWithLoginPause } from './logins.ts';
+import { logInAndLeave } from './mysql-login.ts';
 
 export type { Flight, Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 
@@ -70,7 +71,14 @@ const createWebProber = (target: Extract<HeldTarget, { kind: 'http' }>, options:
 };
 
 const createTextProber = (target: Extract<HeldTarget, { kind: 'tcp' }>, options: ProberOptions): Prober => {
-  const { send, first, isLast } = target;
+  const { host, port, send, first, isLast, mysql, tls } = target;
+  if (mysql !== undefined) {
+    const place = { host, port, access: mysql, isTls: tls !== undefined };
+    return createTcpProber(target, options, {
+      key: JSON.stringify(place),
+      run: (socket) => logInAndLeave(place, options.connector, socket),
+    });
+  }
   if (send === undefined) return createTcpProber(target, options);
   const prober = createExchangeProber(target, { send, isLast }, options);
   return first === undefined

@@ -54,6 +54,8 @@ export const AddressReportSchema = z.object({
       system: z.string().optional(),
     })
     .optional(),
+  /** MySQL or MariaDB listens there, so a TCP check can take a login. */
+  isMysql: z.literal(true).optional(),
   /** The cluster that already has a member at this address. */
   monitoredAs: z.string().optional(),
   elapsedMs: z.number(),

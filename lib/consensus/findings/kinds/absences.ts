@@ -1,10 +1,10 @@
 import { message } from '#lib/messages/message.ts';
 
 import { conditionReason, downReason, failingReason } from '#lib/consensus/verdict/node-sentences.ts';
-import { CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alerts.ts';
+import { CHECK_NEEDS_LOGIN, CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, cause } from '../kind.ts';
-import { membersIn } from '../nodes.ts';
+import { membersIn, pausedNodes } from '../nodes.ts';
 
 /** Causes that the failure detector finds. */
 export const ABSENCES = {
@@ -83,10 +83,19 @@ export const ABSENCES = {
     alerts: { none: 'It is the end of a failure that `NodeDown` has reported.' },
     next: { none: 'It passes by itself.' },
   }),
+  'needs-login': cause({
+    meaning: 'MySQL delays a TCP check that has no login, or refuses its login, so the check is paused.',
+    effect: 'weakens',
+    find: (facts) => about(pausedNodes(facts)),
+    why: failingReason('unheard'),
+    canBePlanned: true,
+    alerts: [CHECK_NEEDS_LOGIN],
+    next: ({ name }) => message('next.check-login', { name }),
+  }),
   unheard: cause({
     meaning: 'A member has never been heard from.',
     effect: 'weakens',
-    find: (facts) => about(membersIn(facts, 'unknown')),
+    find: (facts) => about([...new Set(membersIn(facts, 'unknown')).difference(new Set(pausedNodes(facts)))]),
     why: failingReason('unheard'),
     isSymptom: true,
     canBePlanned: true,

@@ -1,16 +1,16 @@
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { unheardWording } from '#lib/consensus/verdict/node-sentences.ts';
+import { failingReason, unheardWording } from '#lib/consensus/verdict/node-sentences.ts';
 import { unknownLeaderWording } from '#lib/consensus/verdict/vote-sentences.ts';
 import { worded } from '#lib/consensus/verdict/wording.ts';
-import { CLUSTER_UNKNOWN } from '../alerts.ts';
+import { CHECK_NEEDS_LOGIN, CLUSTER_UNKNOWN } from '../alerts.ts';
 import { unreachableWriters, writesShow } from '../clients.ts';
 import { lastedMs, reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';
 import { about, impact } from '../kind.ts';
 import type { Evidence, Impact } from '../kind.ts';
-import { areAll, countsNodes, lacksOnlyMaintained } from '../nodes.ts';
+import { areAll, countsNodes, lacksOnlyMaintained, pausedNodes } from '../nodes.ts';
 import { areReportsDue, hasNoVoters, isComponentUnknown, isLeaderUnread } from '../votes.ts';
 
 /** Longer than an election or a pause hides the leader. */
@@ -135,9 +135,17 @@ export const UNKNOWNS = {
     ),
     next: ({ name }) => message('next.silent-members', { name }),
   }),
+  'checks-paused': unknown({
+    meaning: 'No node of a job is known to be up or down, because its TCP check needs a working MySQL login.',
+    find: (facts) => areAll(facts, 'unknown') && about(pausedNodes(facts)),
+    say: (_facts, { name }) => worded(message('verdict.checks-paused', { name })),
+    why: failingReason('unheard'),
+    alerts: [CHECK_NEEDS_LOGIN],
+    next: ({ name }) => message('next.check-login', { name }),
+  }),
   'first-heartbeat-due': unknown({
     meaning: 'No node has been heard from.',
-    find: (facts) => areAll(facts, 'unknown') && countsNodes(facts),
+    find: (facts) => areAll(facts, 'unknown') && countsNodes(facts) && pausedNodes(facts).length === 0,
     say: unheardWording,
     next: ({ name }) => message('next.silent-members', { name }),
   }),

@@ -16,6 +16,10 @@ export interface MysqlPlace {
   readonly port: number;
   readonly isTls: boolean;
   readonly access: Access;
+  /** A connection whose greeting is unread. Absent: a new one is opened. */
+  readonly socket?: Socket;
+  /** Without TLS, the password may be encrypted with a key that the server sends, and that can't be verified. */
+  readonly acceptsPublicKey?: boolean;
 }
 
 const KEEP_ALIVE_MS: Ms = 5000;
@@ -62,18 +66,18 @@ const query = (connection: Connection, sql: string): Promise<Table> =>
  * @param signal ends the connection
  */
 export const connectMysql = async (
-  { host, port, isTls, access }: MysqlPlace,
+  { host, port, isTls, access, socket, acceptsPublicKey = false }: MysqlPlace,
   connector: Connector,
   signal: AbortSignal,
   onSocket: (socket: Socket) => void,
 ): Promise<MysqlConnection> => {
   const greeter = greeterOf(connector, host, port);
   // Without packets, we would never learn that the host of an overdue query is gone.
-  const stream = greeter.connect().setKeepAlive(true, KEEP_ALIVE_MS);
+  const stream = (socket ?? greeter.connect()).setKeepAlive(true, KEEP_ALIVE_MS);
   onSocket(stream);
   let close = (): void => void stream.destroy();
   signal.addEventListener('abort', () => close());
-  await once(stream, 'connect');
+  if (socket === undefined) await once(stream, 'connect');
   const { createConnection } = await import('./library.ts');
   const connection = createConnection({
     stream,
@@ -82,6 +86,7 @@ export const connectMysql = async (
     // The caller has its own deadlines.
     connectTimeout: 0,
     disableEval: true,
+    allowPublicKeyRetrieval: acceptsPublicKey,
     ...(isTls ? { ssl: { ...tlsOptions(access), verifyIdentity: access.tls?.insecure !== true } } : {}),
   });
   connection.on('error', () => undefined); // queries in flight fail with it

@@ -10,13 +10,15 @@ export const Basis = ({ cluster: { basis, verdict } }: { cluster: ClusterDto }) 
   const { now } = useTimes();
   // These verdicts name their own evidence, and an earlier success would contradict them.
   if (basis === undefined || ['stops-writes', 'hides'].includes(effectOf(verdict))) return null;
-  const { kind, at, durationMs, isPartial, error } = basis;
+  const { kind, at, durationMs, isPartial, error, readIntervalMs: everyMs } = basis;
   const agoMs = Math.max(1000, wholeSeconds(now - (at === null ? now : Date.parse(at))));
   const isSaid = [verdict.sentence, verdict.why].some((each) => each?.params.error === error);
   return (
     <p className="note col-start-2 mt-1 wrap-anywhere" data-testid="basis">
       {t(`consensus.basis.${kind}`, { agoMs, tookMs: Math.ceil(durationMs ?? 0) })}
       {isPartial && ` ${t('consensus.basis.partial')}`}
+      {everyMs !== undefined &&
+        ` ${everyMs === 0 ? t('consensus.basis.read-off') : t('consensus.basis.read-every', { everyMs })}`}
       {error !== null && !isSaid && ` ${t('consensus.basis.error', { error })}`}
     </p>
   );

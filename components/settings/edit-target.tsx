@@ -18,6 +18,7 @@ import type { Credentials } from './credential-fields.tsx';
 import { DependencyField } from './dependency-field.tsx';
 import { IntervalField } from './interval-field.tsx';
 import { KeepMetricsField } from './keep-metrics-field.tsx';
+import { ReadCheckField } from './read-check-field.tsx';
 import { SensitivityFields } from './sensitivity-fields.tsx';
 import type { Sensitivity } from './sensitivity-fields.tsx';
 import { VantageField } from './vantage-field.tsx';
@@ -46,6 +47,7 @@ export const EditTarget = ({
   const [keepMetrics, setKeepMetrics] = useState(target.keepMetrics);
   const [vantage, setVantage] = useState<Vantage>({});
   const [sensitivity, setSensitivity] = useState<Sensitivity>({});
+  const [readIntervalMs, setReadIntervalMs] = useState(target.readIntervalMs);
   const [write, setWrite] = useState(proposed);
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
@@ -77,6 +79,7 @@ export const EditTarget = ({
         zone,
         dependsOn,
         keepMetrics,
+        readIntervalMs,
         ...check,
         ...vantage,
         ...sensitivity,
@@ -117,6 +120,9 @@ export const EditTarget = ({
         value={{ ...target, ...check }}
         onChange={(change) => setCheck({ ...check, ...change })}
       />
+      {target.hasReadCheck && (
+        <ReadCheckField stored={target.readIntervalMs ?? null} onChange={setReadIntervalMs} />
+      )}
       {target.writesBy !== undefined && (
         <WriteCheckFields
           needsRequest={target.writesBy === 'request'}

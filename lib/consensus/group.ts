@@ -332,10 +332,12 @@ export const createGroup = (
   let snapshot: ClusterSnapshot | null = null;
   let evaluatedAt: Instant = { mono: madeAt, wall: madeAt };
   let unreadable = 0;
-  const isSameCheck = JSON.stringify(before?.plan.writeCheck) === JSON.stringify(plan.writeCheck);
+  const isSameCheck =
+    JSON.stringify(before?.plan.writeCheck) === JSON.stringify(plan.writeCheck) &&
+    before?.plan.readIntervalMs === plan.readIntervalMs;
   const clientChecks =
     (isSameCheck ? before?.clientChecks : null) ??
-    createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt);
+    createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt, plan.readIntervalMs);
   const ids = plan.members.map(({ node }) => node);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
@@ -489,7 +491,7 @@ export const createGroup = (
             peers: snapshot.peers,
             groups: snapshot.groups,
             consumers: consumers.summary(evaluatedAt),
-            ...(clients === null ? {} : { basis: basisOf(clients, evaluatedAt) }),
+            ...(clients === null ? {} : { basis: basisOf(clients, evaluatedAt, plan.readIntervalMs) }),
           },
     outlook: () => snapshot?.outlook ?? null,
     alarms: () => snapshot?.alarms ?? [],

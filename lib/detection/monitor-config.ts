@@ -56,6 +56,8 @@ export interface ClusterConfig extends Vantage, Dependent {
   /** The topics that the margin leaves out. `*` stands for any text. */
   readonly exemptTopics?: readonly string[] | undefined;
   readonly database?: DatabaseLogin | undefined;
+  /** The time between the client checks of a member, at any pace. 0: they are off. Absent: the default. */
+  readonly readIntervalMs?: Ms | undefined;
   readonly writeCheck?: WriteCheck | undefined;
   /** Limits that replace the global ones. */
   readonly detection?: Partial<Sensitivity> | undefined;

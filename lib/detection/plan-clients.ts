@@ -21,6 +21,12 @@ export interface ProbedMember {
 /** A write that fails is tried at each of them, and a cluster may have hundreds of members. */
 const MAX_OTHERS = 6;
 
+/** Whether the members of a system get a client check. A text protocol gets a new connection for every heartbeat anyway. */
+export const hasReadCheck = (adapter: Adapter | null): boolean =>
+  adapter !== null &&
+  (adapter.clients?.hasRead === true ||
+    Object.values(adapter.endpoints).every((endpoint) => 'path' in endpoint || 'protocol' in endpoint));
+
 /** The checks that use a cluster as its clients do: one for each member, and the write check if there is one. */
 export const clientProbes = (
   cluster: ClusterConfig,
@@ -28,7 +34,7 @@ export const clientProbes = (
   members: readonly ProbedMember[],
   { leader, isPrimary, known = () => ({}) }: Circumstances,
 ): ProbeSpec[] => {
-  const { name, scheme, database, writeCheck } = cluster;
+  const { name, scheme, database, writeCheck, readIntervalMs } = cluster;
   const { clients } = adapter;
   const specOf = (
     node: NodeId,
@@ -38,7 +44,10 @@ export const clientProbes = (
   ): ProbeSpec => {
     const isTls = scheme === 'https' && clients?.hasOwnLogin !== true;
     const place = { host: hostOf(address), port: portOf(address, isTls ? 443 : 80) };
-    const { intervalMs, timeoutMs } = more.write ?? CLIENT_CHECK;
+    const { intervalMs, timeoutMs } = more.write ?? {
+      ...CLIENT_CHECK,
+      intervalMs: readIntervalMs ?? CLIENT_CHECK.intervalMs,
+    };
     return {
       key: `${name}/${node}/${endpoint}`,
       node,
@@ -59,7 +68,7 @@ export const clientProbes = (
       url: `${adapter.id}://${address}/${endpoint}`,
       job: name,
       intervalMs,
-      ...(more.write == null ? { calmMs: CLIENT_CHECK.calmMs } : {}),
+      ...(more.write == null && readIntervalMs === undefined ? { calmMs: CLIENT_CHECK.calmMs } : {}),
       timeoutMs,
     };
   };
@@ -72,9 +81,8 @@ export const clientProbes = (
       ? []
       : { node: live.node, address, fallback: address === probed ? live.target : null };
   });
-  // A text protocol gets a new connection for every heartbeat anyway.
-  const checks = serving
-    .filter(({ fallback }) => clients?.hasRead === true || (fallback !== null && fallback.kind !== 'tcp'))
+  const checks = (readIntervalMs !== 0 && hasReadCheck(adapter) ? serving : [])
+    .filter(({ fallback }) => clients?.hasRead === true || fallback !== null)
     .map(({ node, address, fallback }) =>
       specOf(node, CLIENT_ENDPOINT, address, {
         fallback,

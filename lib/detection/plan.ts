@@ -14,7 +14,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import type { ClusterConfig, MonitorConfig, Sensitivity } from './monitor-config.ts';
-import { clientProbes } from './plan-clients.ts';
+import { clientProbes, hasReadCheck } from './plan-clients.ts';
 import type { ProbedMember } from './plan-clients.ts';
 import { CONNECT, connectProbe, probesOf } from './plan-endpoints.ts';
 import { planJobs } from './plan-jobs.ts';
@@ -224,6 +224,8 @@ const planCluster = (
       adapter,
       ...(cluster.dependsOn === undefined ? {} : { dependsOn: cluster.dependsOn }),
       ...(cluster.seeds.length > 0 && found?.members == null ? { areSeeds: true } : {}),
+      ...(cluster.readIntervalMs !== undefined &&
+        hasReadCheck(adapter) && { readIntervalMs: cluster.readIntervalMs }),
       ...(cluster.writeCheck === undefined ? {} : { writeCheck: { intervalMs, timeoutMs, slowMs, address } }),
       electionTimeoutMs: cluster.electionTimeoutMs ?? adapter?.electionTimeoutMs ?? 0,
       members: members.map((member) => ({

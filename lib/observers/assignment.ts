@@ -41,6 +41,7 @@ export const assignmentOf = (
             electionTimeoutMs,
             detection: own,
             via,
+            readIntervalMs,
             writeCheck,
             database,
             exemptTopics,
@@ -52,6 +53,7 @@ export const assignmentOf = (
             seeds,
             members,
             electionTimeoutMs,
+            ...(readIntervalMs === undefined ? {} : { readIntervalMs }),
             // An observer that only witnesses needn't write, or know that password.
             ...(via === undefined || writeCheck === undefined ? {} : { writeCheck }),
             ...(via === undefined || database === undefined ? {} : { database }),

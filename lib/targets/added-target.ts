@@ -7,7 +7,7 @@ import { storedCredentials } from './credentials.ts';
 import { TARGET_KINDS } from './kinds.ts';
 import { prometheusTarget } from './prometheus.ts';
 import { sensitivitySettings } from './sensitivity-settings.ts';
-import { writeCheckSettings } from './write-check-settings.ts';
+import { clientCheckSettings } from './client-check-settings.ts';
 
 /** A target that was added in the UI, not in a configuration file. */
 export const addedTarget = z.object({
@@ -24,7 +24,7 @@ export const addedTarget = z.object({
   credentials: storedCredentials.optional(),
   ...checkSettings.shape,
   ...sensitivitySettings.shape,
-  ...writeCheckSettings.shape,
+  ...clientCheckSettings.shape,
   intervalMs: z.number().optional(),
   zone: z.string().optional(),
   observers: z.array(z.string()).optional(),
@@ -58,7 +58,7 @@ export type TargetEdit = {
       | 'isPaused'
       | keyof typeof checkSettings.shape
       | keyof typeof sensitivitySettings.shape
-      | keyof typeof writeCheckSettings.shape
+      | keyof typeof clientCheckSettings.shape
   ]?: AddedTarget[K] | undefined;
 };
 

@@ -20,7 +20,7 @@ import { targetDependencyProblem, withDependenciesOf } from './dependencies.ts';
 import type { PrometheusTarget } from './prometheus.ts';
 import { detectionOf, mergedSensitivity } from './sensitivity-settings.ts';
 import { settingsProblem } from './settings-problem.ts';
-import { mergedWriteCheck, writeCheckOf } from './write-check-settings.ts';
+import { mergedClientChecks, readCheckOf, writeCheckOf } from './client-check-settings.ts';
 
 export interface ListedTarget extends AddedTarget {
   /** Why it isn't monitored, or only in part; null if it is. */
@@ -98,6 +98,7 @@ const sameKindAndPlace = (a: NewTarget, b: AddedTarget): boolean =>
   isDeepStrictEqual(vantageOf(a), vantageOf(b)) &&
   a.intervalMs === b.intervalMs &&
   isDeepStrictEqual(checkOf(a), checkOf(b)) &&
+  isDeepStrictEqual(readCheckOf(a), readCheckOf(b)) &&
   isDeepStrictEqual(writeCheckOf(a), writeCheckOf(b)) &&
   isDeepStrictEqual(a.credentials ?? {}, b.credentials ?? {});
 
@@ -129,7 +130,7 @@ const edited = (known: AddedTarget, edit: TargetEdit): AddedTarget => {
     credentials,
     ...mergedCheck(known, edit),
     ...mergedSensitivity(known, edit),
-    ...mergedWriteCheck(known, edit),
+    ...mergedClientChecks(known, edit),
     intervalMs: edit.intervalMs ?? known.intervalMs,
     zone: edit.zone ?? known.zone,
     observers: edit.observers ?? known.observers,
@@ -206,7 +207,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
         ...(sibling?.dependsOn && { dependsOn: sibling.dependsOn }),
         ...(sibling?.keepMetrics === true && { keepMetrics: true }),
         ...target,
-        ...mergedWriteCheck(sibling ?? {}, target),
+        ...mergedClientChecks(sibling ?? {}, target),
         ...(detectionOf(sibling ?? {}) === undefined ? {} : mergedSensitivity(sibling ?? {}, target)),
         ...(intervalMs === undefined ? {} : { intervalMs }),
         id: randomUUID().slice(0, 8),
@@ -218,7 +219,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
       return added;
     }),
     /**
-     * Changes a target. Its credentials, interval, observers, dependencies, conditions, write check and sensitivity also apply to the others of its name.
+     * Changes a target. Its credentials, interval, observers, dependencies, conditions, client checks and sensitivity also apply to the others of its name.
      * @returns null if there is no such target
      * @throws TargetRejected
      */
@@ -242,7 +243,7 @@ export const openAddedTargets = (objects: Objects, now: () => Ms) => {
                   keepMetrics,
                   ...mergedCheck(each, edit),
                   ...mergedSensitivity(each, edit),
-                  ...mergedWriteCheck(each, edit),
+                  ...mergedClientChecks(each, edit),
                 }
               : each,
         );

@@ -8,7 +8,7 @@ import { dnsSettingsOf, pullSettingsOf } from './check-settings.ts';
 import { databaseSettingsOf, settingsOf } from './credentials.ts';
 import { scrapeConfigs } from './prometheus.ts';
 import { detectionOf } from './sensitivity-settings.ts';
-import { writeCheckOf } from './write-check-settings.ts';
+import { readCheckOf, writeCheckOf } from './client-check-settings.ts';
 
 /** The observers of a target, with the keys of `quorate.yml`. */
 export const vantageOf = ({ observers = [], via = '' }: Pick<AddedTarget, 'observers' | 'via'>): object => ({
@@ -62,6 +62,7 @@ export const asFile = (targets: readonly AddedTarget[], members?: Members): obje
       return {
         name,
         system: first.kind,
+        read_check: readCheckOf(first),
         write_check: writeCheckOf(first),
         ...databaseSettingsOf(first.credentials),
         sasl_mechanism: first.credentials?.saslMechanism,

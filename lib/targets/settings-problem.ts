@@ -1,4 +1,5 @@
 import type { DetectionConfig } from '#lib/detection/monitor-config.ts';
+import { hasReadCheck } from '#lib/detection/plan-clients.ts';
 import { isCheck, isScraped, servesMetrics, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { systemOf } from '#lib/systems/registry.ts';
@@ -72,5 +73,7 @@ export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): s
     return `a target of the kind ${kind} has no members that serve metrics; add its exporter as a target`;
   if (target.keepMetrics === true && target.via)
     return 'observers don’t scrape metrics; remove keepMetrics or via';
+  if (target.readIntervalMs != null && !hasReadCheck(systemOf(kind)))
+    return `a target of the kind ${kind} has no read check; remove readIntervalMs`;
   return checkProblem(target) ?? writeCheckProblem(target) ?? sensitivityProblem(target, defaults);
 };

@@ -18,6 +18,8 @@ export interface ClusterPlan {
   readonly seriesMs?: Ms;
   /** The ids of the clusters that it needs. They form no circle. */
   readonly dependsOn?: readonly string[];
+  /** The time between the client checks of a member, at any pace. 0: they are off. Absent: the default. */
+  readonly readIntervalMs?: Ms;
   /** Absent: it has none. */
   readonly writeCheck?: WriteLimits;
   readonly members: readonly (ViewMember & {

@@ -1,6 +1,8 @@
 import type { Group } from '#lib/consensus/group.ts';
+import { isRetried } from '#lib/consensus/view/clients/check-log.ts';
+import { resultOf } from '#lib/consensus/view/clients/client-checks.ts';
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
-import { CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
+import { CLIENT_CHECK, CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -39,6 +41,13 @@ const hasTurned = (
   { outcome }: ProbeAnswer,
 ): boolean => before != null && (before.outcome === 'ok' || before.outcome === 'slow') !== (outcome === 'ok');
 
+/** Whether a read that the user has slowed has failed, or wasn't sent. Its next turn may be hours away. */
+const hasSlowedReadFailed = ({ endpoint, calmMs }: ProbeSpec, answer: ProbeAnswer): boolean => {
+  if (endpoint !== CLIENT_ENDPOINT || calmMs !== undefined || answer.outcome === 'ok') return false;
+  const result = resultOf(answer);
+  return result === null || isRetried(result);
+};
+
 /** Compared with the heartbeat before, since a distant member is always slow. */
 const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
   (rttMs ?? 0) > (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
@@ -69,7 +78,7 @@ export const createMemberReports = (
       output.request(probeKey(group.plan.id, node, CLIENT_ENDPOINT), 1, true);
   };
 
-  /** One member was asked for all. Only the others can show whether it alone hangs. */
+  /** The other members weren't asked lately. Only they can show whether this one alone fails. */
   const askOthers = ({ job, node: asked, endpoint }: ProbeSpec): void => {
     for (const { node } of groups.get(job)?.plan.members ?? []) {
       const key = probeKey(job, node, endpoint);
@@ -95,6 +104,7 @@ export const createMemberReports = (
     // That a member which is down fails its clients needs no confirmation.
     const isExplained = entry.decision.state === 'down' && spec.endpoint !== WRITE_ENDPOINT;
     if (group.needsRepeat(spec) && !isExplained) output.request(spec.key, REPEAT_MS);
+    else if (hasSlowedReadFailed(spec, answer)) output.request(spec.key, CLIENT_CHECK.calmMs);
     const { statement, later } = group.endpoints;
     const statements = statement === null ? [] : [statement, ...later];
     const isFast = !schedule.isCalm(group, answer.monoAt);
@@ -153,7 +163,8 @@ export const createMemberReports = (
       }
       if (hasTurned(lastRead.get(spec.key), answer)) {
         hurry(spec, answer.monoAt);
-        if (spec.isShared === true && answer.outcome === 'timeout') askOthers(spec);
+        if ((spec.isShared === true && answer.outcome === 'timeout') || hasSlowedReadFailed(spec, answer))
+          askOthers(spec);
       }
       // An endpoint that stays closed isn't news: not every member offers all of them.
       const isClosed =

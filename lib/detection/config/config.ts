@@ -20,6 +20,7 @@ import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
 import { natsLoginOf } from './nats-keys.ts';
 import { databaseLoginOf } from './postgresql-keys.ts';
+import { readIntervalOf } from './read-check-keys.ts';
 import { withSaslMechanism } from './sasl-keys.ts';
 import { writeCheckOf } from './write-check-keys.ts';
 
@@ -153,6 +154,7 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
       ...vantageOf(cluster, ['clusters', index], reading),
       ...sensitivityOf(cluster, root, ['clusters', index], reading),
       ...exemptionsOf(cluster, index, reading),
+      ...readIntervalOf(cluster.read_check, system, ['clusters', index, 'read_check'], access),
       system: cluster.system,
       scheme: cluster.scheme,
       access: own,

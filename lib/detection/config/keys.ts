@@ -14,6 +14,7 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 import { checkKeys } from './check-keys.ts';
 import { natsKeys } from './nats-keys.ts';
 import { postgresqlKeys } from './postgresql-keys.ts';
+import { readCheckKeys } from './read-check-keys.ts';
 import { saslMechanismKey } from './sasl-keys.ts';
 import { writeCheckKeys } from './write-check-keys.ts';
 
@@ -51,6 +52,7 @@ const clusterKeys = z.strictObject({
   title,
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
   scheme: scheme.default('http'),
+  read_check: readCheckKeys,
   write_check: writeCheckKeys,
   postgresql: postgresqlKeys,
   nats: natsKeys,

@@ -3,6 +3,7 @@ import type { Group } from '#lib/consensus/group.ts';
 import { message } from '#lib/messages/message.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { CLIENT_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
@@ -111,6 +112,15 @@ const requestFromOthers = (
     for (const endpoint of endpointsOf(group))
       for (const { node } of group.plan.members)
         if (node !== entry.runtime.plan.id) output.request(probeKey(group.plan.id, node, endpoint), afterMs);
+};
+
+const requestAfterDown = (output: Output, entry: MonitoredNode): void => {
+  // A removed member stops like a crashed one. Only the member lists of the others show the difference.
+  for (const afterMs of [0, STILL_LISTED_MS + CONFIRM_MS])
+    requestFromOthers(output, entry, (group) => group.endpoints.lists, afterMs);
+  // The success of a slowed read would go on saying that it serves clients.
+  for (const { plan } of entry.groups)
+    if (plan.readIntervalMs) output.request(probeKey(plan.id, entry.runtime.plan.id, CLIENT_ENDPOINT));
 };
 
 /**
@@ -254,10 +264,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     }
     entry.peakPhi = level; // the largest φ before belongs to the previous state
     derivedMetrics.writeNode(entry, at);
-    // A removed member stops like a crashed one. Only the member lists of the others show the difference.
-    if (decision.state === 'down')
-      for (const afterMs of [0, STILL_LISTED_MS + CONFIRM_MS])
-        requestFromOthers(output, entry, (group) => group.endpoints.lists, afterMs);
+    if (decision.state === 'down') requestAfterDown(output, entry);
   };
 
   const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {

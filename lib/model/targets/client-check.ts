@@ -11,6 +11,9 @@ export const WRITE_ENDPOINT = 'write';
 /** How often each member is checked as a client would use it, also while its cluster is calm, and how long that may take. */
 export const CLIENT_CHECK = { intervalMs: 5000, calmMs: 10_000, timeoutMs: 3000 } as const;
 
+/** The intervals that users can choose for that check. */
+export const READ_INTERVAL = { minMs: CLIENT_CHECK.calmMs, maxMs: 86_400_000 } as const;
+
 /** The optional write check of a cluster. */
 export interface WriteCheck {
   readonly intervalMs: Ms;

@@ -8,7 +8,7 @@ import { checkSettings } from '../check-settings.ts';
 import { enteredCredentials } from '../credentials.ts';
 import { TARGET_KINDS } from '../kinds.ts';
 import { sensitivitySettings } from '../sensitivity-settings.ts';
-import { writeCheckSettings } from '../write-check-settings.ts';
+import { clientCheckSettings } from '../client-check-settings.ts';
 
 /** Schemas of `/api/targets…`: targets added without a configuration file. */
 
@@ -87,7 +87,7 @@ export const WatchRequestSchema = z.object({
   credentials: enteredCredentials.optional(),
   ...checkSettings.shape,
   ...sensitivitySettings.shape,
-  ...writeCheckSettings.shape,
+  ...clientCheckSettings.shape,
   /** These two are for checks and metrics endpoints. An empty zone means none. */
   intervalMs: z.int().min(1000).max(60_000).optional(),
   zone: z.string().trim().max(100).optional(),
@@ -116,6 +116,8 @@ export const AddedTargetsSchema = z.object({
   targets: z.array(
     WatchRequestSchema.omit({ credentials: true }).extend({
       hasCredentials: z.boolean(),
+      /** Whether it takes `readIntervalMs`. */
+      hasReadCheck: z.boolean(),
       /** Whether its system has a write check of its own, or needs `writeRequest` for one. Absent: it can have none. */
       writesBy: z.enum(['own', 'request']).optional(),
       isPaused: z.boolean(),

@@ -10,6 +10,7 @@ import { maskQuery } from '#lib/model/rights/secret.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { titleIn } from '#lib/model/titles.ts';
+import { hasReadCheck } from '#lib/detection/plan-clients.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { AddedTarget } from '../added-target.ts';
@@ -102,6 +103,7 @@ const addedTargetDto = ({
   error,
   addedAt: iso(addedAt),
   targetCount: targets?.length ?? null,
+  hasReadCheck: hasReadCheck(systemOf(target.kind)),
   writesBy: systemOf(target.kind)?.clients?.write,
 });
 

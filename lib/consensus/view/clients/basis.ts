@@ -12,6 +12,8 @@ export interface Basis {
   readonly isPartial: boolean;
   /** Why there is no stronger evidence, verbatim. */
   readonly error: string | null;
+  /** What the user has set for the read check. 0: it is off. Absent: nothing. */
+  readonly readIntervalMs?: Ms;
 }
 
 const KINDS = [
@@ -20,7 +22,12 @@ const KINDS = [
   ['connect', 'connected'],
 ] as const;
 
-export const basisOf = ({ members, write }: ClientEvidence, { mono, wall }: Instant): Basis => {
+export const basisOf = (
+  { members, write }: ClientEvidence,
+  { mono, wall }: Instant,
+  readIntervalMs?: Ms,
+): Basis => {
+  const setting = readIntervalMs === undefined ? {} : { readIntervalMs };
   const results = [
     ...(write === null ? [] : [write.last]),
     ...members
@@ -34,6 +41,7 @@ export const basisOf = ({ members, write }: ClientEvidence, { mono, wall }: Inst
     if (found === undefined) continue;
     const { at, durationMs = null, isPartial = false } = found;
     return {
+      ...setting,
       kind,
       at: Math.round(at + wall - mono),
       durationMs,
@@ -41,5 +49,5 @@ export const basisOf = ({ members, write }: ClientEvidence, { mono, wall }: Inst
       error: did === 'connect' ? error : (write?.last.error ?? null),
     };
   }
-  return { kind: 'reported', at: null, durationMs: null, isPartial: false, error };
+  return { ...setting, kind: 'reported', at: null, durationMs: null, isPartial: false, error };
 };

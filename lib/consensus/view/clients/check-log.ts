@@ -11,6 +11,10 @@ export interface Checked extends ClientResult {
 const LASTING_MS: Ms = 5000;
 const KEPT = 12;
 
+/** Whether a slowed read with this result is repeated before it is due, so that the end of an outage shows. */
+export const isRetried = ({ outcome }: ClientResult): boolean =>
+  outcome === 'failed' || outcome === 'unreachable';
+
 /** The latest results of one repeated check. */
 export class CheckLog {
   /** Oldest first. */
@@ -21,9 +25,14 @@ export class CheckLog {
   #firstFailure: Checked | null = null;
   #excusedAt: Ms = -Infinity;
   readonly #currentMs: Ms;
+  readonly #slowedMs: Ms;
 
-  /** @param currentMs how long a result holds */
-  constructor(currentMs: Ms) {
+  /**
+   * @param currentMs how long a result holds
+   * @param slowedMs how much longer one holds that isn't repeated before it is due
+   */
+  constructor(currentMs: Ms, slowedMs: Ms = 0) {
+    this.#slowedMs = slowedMs;
     this.#currentMs = currentMs;
   }
 
@@ -60,7 +69,8 @@ export class CheckLog {
   /** Null: there is no current result. */
   last(now: Ms): Checked | null {
     const last = this.recent.at(-1);
-    return last !== undefined && now - last.at <= this.#currentMs ? last : null;
+    if (last === undefined) return null;
+    return now - last.at <= this.#currentMs + (isRetried(last) ? 0 : this.#slowedMs) ? last : null;
   }
 
   /** The last result, with the time of the first, if it has failed repeatedly and for long enough. */

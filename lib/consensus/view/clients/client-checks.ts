@@ -71,18 +71,20 @@ const healthIn = ({ isServing, turnsAway }: Reading['fields']): ClientResult | n
 /**
  * Follows the checks that use a cluster as its clients do.
  * @param restored the status before our restart, whose failures last until a check succeeds
+ * @param readIntervalMs as in the plan
  */
 export const createClientChecks = (
   limits: WriteLimits | undefined,
   restored: ClusterStatus | null,
   madeAt: Ms,
+  readIntervalMs?: Ms,
 ) => {
   const checks = new Map<NodeId, CheckLog>();
   const healths = new Map<NodeId, CheckLog>();
   const writes = new CheckLog(2 * (limits?.intervalMs ?? 0) + (limits?.timeoutMs ?? 0));
   let workedAt = Infinity;
   const logOf = (logs: Map<NodeId, CheckLog>, node: NodeId): CheckLog => {
-    const log = logs.get(node) ?? new CheckLog(MEMBER_CURRENT_MS);
+    const log = logs.get(node) ?? new CheckLog(MEMBER_CURRENT_MS, logs === checks ? readIntervalMs : 0);
     logs.set(node, log);
     return log;
   };

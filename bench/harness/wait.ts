@@ -2,6 +2,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 // Taken now, so that waiting goes on in a test that fakes the timers.
 const { setImmediate, setTimeout } = globalThis;
+const now = performance.now.bind(performance);
 
 type NotYet = null | undefined | false;
 
@@ -25,16 +26,16 @@ export const eventually = async <T>(
   withinMs: Ms = 120_000,
   everyMs?: Ms,
 ): Promise<T> => {
-  const from = performance.now();
+  const from = now();
   let cause: unknown;
-  while (performance.now() - from < withinMs) {
+  while (now() - from < withinMs) {
     try {
       const found = await check();
       if (found !== null && found !== undefined && found !== false) return found;
     } catch (thrown) {
       cause = thrown;
     }
-    const pauseMs = everyMs ?? pauseAfter(performance.now() - from);
+    const pauseMs = everyMs ?? pauseAfter(now() - from);
     await new Promise((resolve) => (pauseMs === 0 ? setImmediate(resolve) : setTimeout(resolve, pauseMs)));
   }
   throw new Error(`not seen within ${withinMs} ms: ${typeof what === 'string' ? what : what()}`, { cause });

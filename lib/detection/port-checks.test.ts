@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { jobWith, OK, playJob, REFUSED } from './testdata/job.ts';
+import { FROZEN, jobWith, OK, playJob, REFUSED } from './testdata/job.ts';
 
 /** Each node on a host of its own, so that no other speaks for it. */
 const portChecks = (keys = 'tcp: {}'): string => jobWith(keys).replace('h:2', 'i:2').replace('h:3', 'j:3');
@@ -25,5 +25,45 @@ test('a server that counts connections is checked every five seconds at most, an
       expected,
     );
     assert.equal(count('node.suspect') + count('node.down'), 0);
+  }
+});
+
+const GREETED = { ...OK, countedBy: 'mysql' } as const;
+const PAUSED = {
+  outcome: 'http-status',
+  error: 'it delays',
+  isPaused: true,
+  isRepeated: true,
+  countedBy: 'mysql',
+} as const;
+
+const playPaused = () => {
+  const job = playJob(portChecks());
+  job.run(30, GREETED, GREETED);
+  job.run(120, PAUSED, GREETED);
+  return job;
+};
+
+test('a node whose check is paused is neither up nor down, and its job asks for a login', () => {
+  const { run, node, kinds, count } = playPaused();
+  assert.partialDeepStrictEqual(node(), { state: 'unknown', failure: { kind: 'paused' } });
+  assert.deepEqual(kinds(), ['needs-login']);
+  run(120, PAUSED, PAUSED);
+  assert.deepEqual(kinds().toSorted(), ['checks-paused', 'needs-login']);
+  assert.equal(run(10, GREETED, GREETED).state, 'up');
+  assert.deepEqual(kinds(), []);
+  assert.equal(count('node.down') + count('node.suspect') + count('monitor.isolated'), 0);
+});
+
+test('after a pause, a dead or frozen server is down, but not one that greets late once', () => {
+  assert.equal(playPaused().secondsUntilDown(REFUSED), 1);
+  assert.partialDeepStrictEqual(playPaused().run(35, FROZEN), {
+    state: 'down',
+    failure: { error: 'no answer' },
+  });
+  for (const { run, count } of [playPaused(), playJob(portChecks(), playPaused().past())]) {
+    assert.equal(run(5, FROZEN).failure?.kind, 'paused');
+    run(60, PAUSED);
+    assert.equal(count('node.down'), 0);
   }
 });

@@ -235,3 +235,29 @@ test('Kafka is monitored with the SASL mechanism of its credentials, and nothing
   assert.equal(targets.beside(config).clusters.at(-1)?.access.saslMechanism, 'PLAIN');
   assert.match(enteredCredentials.safeParse({ saslMechanism: 'PLAIN' }).error?.message ?? '', /needs a user/);
 });
+
+test('a TCP check takes a login for MySQL, which doesn’t follow it to another address', async () => {
+  const targets = openAddedTargets(await openObjects(mkdtempSync(path.join(folder, 'mysql-'))), () => 0);
+  const { id } = await targets.add({ ...exporter, kind: 'tcp', path: '/' }, config);
+  await assert.rejects(async () => targets.edit(id, { credentials: { token: 't' } }, config), /give a user/);
+  await targets.edit(id, { scheme: 'https', credentials: { username: 'u', password: 'p' } }, config);
+  const access = { authorization: `Basic ${btoa('u:p')}`, tls: null };
+  assert.deepEqual(targets.beside(config).heartbeats[0]?.pull, { kind: 'tcp', mysql: access, tls: access });
+  await assert.rejects(async () => targets.edit(id, { address: 'other:3306' }, config), /enter them again/);
+});
+
+test('the read check is set for all addresses of a cluster, and only where there is one', async () => {
+  const targets = openAddedTargets(await openObjects(mkdtempSync(path.join(folder, 'read-'))), () => 0);
+  await assert.rejects(async () => targets.add({ ...exporter, readIntervalMs: 0 }, config), /no read check/);
+  const vault = { ...exporter, kind: 'vault', path: '/' } as const;
+  await targets.add({ ...vault, readIntervalMs: 0 }, config);
+  const { id } = await targets.add({ ...vault, address: 'other:8200' }, config);
+  for (const [readIntervalMs, expected] of [
+    [undefined, 0],
+    [60_000, 60_000],
+    [null, undefined],
+  ] as const) {
+    await targets.edit(id, { readIntervalMs }, config);
+    assert.equal(targets.beside(config).clusters.at(-1)?.readIntervalMs, expected);
+  }
+});

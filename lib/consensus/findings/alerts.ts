@@ -76,7 +76,6 @@ export const GROUPS_WITHOUT_LEADER: FindingAlert = {
 export const CLUSTER_UNKNOWN: FindingAlert = {
   name: 'ClusterUnknown',
   series: UNKNOWN,
-  unless: 'quorate_cluster_finding{kind="checks-paused"}',
   forMs: 20_000,
   severity: 'critical',
   summary: 'Quorate can’t tell whether {{ $labels.cluster }} works.',

@@ -20,20 +20,37 @@ interface Fault extends Pick<Simulation, 'killed'> {
   isOffline?: (tMs: number) => boolean;
   address?: string;
   hasLogin?: boolean;
+  readCheck?: object | false;
   /** From 0 on, this member answers nothing. Its host takes connections, or doesn't. */
   silent?: { member: number; accepted: boolean };
 }
 
 /** An etcd that member 1 leads. Faults begin at 0. */
 const play = (
-  { write, read, status, metrics, isHealthy, isOffline, address, hasLogin, silent, killed = {} }: Fault,
+  {
+    write,
+    read,
+    status,
+    metrics,
+    isHealthy,
+    isOffline,
+    address,
+    hasLogin,
+    readCheck,
+    silent,
+    killed = {},
+  }: Fault,
   endMs = 25_000,
 ) =>
   simulate(etcd, {
     port: 2379,
     endMs,
     killed,
-    settings: { write_check: write && { address }, basic_auth: hasLogin && { username: 'a', password: 'b' } },
+    settings: {
+      read_check: readCheck,
+      write_check: write && { address },
+      basic_auth: hasLogin && { username: 'a', password: 'b' },
+    },
     serve: (target, tMs) => ({
       outcome: isOffline?.(tMs) ? 'unreachable' : 'ok',
       did: target.write === null ? 'read' : 'write',
@@ -341,4 +358,32 @@ test('writes stay slow although one gets through between two stalls', () => {
     durationMs: tMs >= 0 && tMs < 45_000 && (tMs < 20_000 || tMs >= 25_000) ? 1100 : 5,
   });
   assert.deepEqual(levelsIn(play({ write }, 70_000)), ['healthy', 'degraded', 'healthy']);
+});
+
+const HOURLY = { interval: '1h' };
+
+test('a read that is off is never sent, and the verdict rests on the members or on the write check', () => {
+  const off = { readCheck: false, read: () => assert.fail('a read was sent') } as const;
+  for (const [fault, kind] of [
+    [off, 'reported'],
+    [{ ...off, write: () => ({}) }, 'written'],
+  ] as const)
+    assert.partialDeepStrictEqual(play(fault).at(-1)?.cluster, {
+      status: { level: 'healthy' },
+      basis: { kind, readIntervalMs: 0 },
+    });
+});
+
+test('a slowed read holds until it is due, and only a member that goes down is read before', () => {
+  const asked = new Set<number>();
+  const read: Fault['read'] = (member, tMs) => (tMs >= 0 && asked.add(member), {});
+  const moments = play({ readCheck: HOURLY, read, killed: { n3: 0 } }, 60_000);
+  assert.equal(moments.at(-1)?.cluster.basis?.kind, 'read');
+  assert.deepEqual([...asked], [3]);
+});
+
+test('a slowed read that fails is repeated until the outage ends', () => {
+  const moments = play({ readCheck: HOURLY, read: (_member, tMs) => (tMs < 60_000 ? FAILED : {}) }, 80_000);
+  assert.deepEqual(levelsIn(between(moments, 10_000, 60_000)), ['lost']);
+  assert.equal(moments.at(-1)?.cluster.status.level, 'healthy');
 });

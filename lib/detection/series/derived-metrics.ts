@@ -8,6 +8,7 @@ import type { Output } from '../output.ts';
 import {
   clusterSeries,
   consumerSeries,
+  jobSeries,
   memberSeries,
   monitorSeries,
   nodeLabelSets,
@@ -129,7 +130,8 @@ export const createDerivedMetrics = (
         clusterSeries({ status, ...group.numbers(), mostSuspect: null }, group.leaderChanges(), out);
         consumerSeries(status.id, group.consumers(), out);
         memberSeries(status, group.metrics(), out);
-        if (status.system !== 'heartbeats') {
+        if (status.system === 'heartbeats') jobSeries(status, out);
+        else {
           verdictSeries(status, group.clients(), out);
           out('quorate_cluster_unreadable_members', { cluster: status.id }, group.unreadable());
         }

@@ -224,6 +224,13 @@ export const verdictSeries = (
   if (outcome === 'ok') out('quorate_cluster_write_check_duration_seconds', cluster, durationMs / 1000);
 };
 
+/** The other findings of a job are reported by the alerts of its nodes. */
+export const jobSeries = ({ id: cluster, findings = [] }: ClusterStatus, out: SeriesOut): void => {
+  for (const { kind, effect } of findings)
+    if (kind === 'needs-login' || kind === 'checks-paused')
+      out('quorate_cluster_finding', { cluster, kind, effect }, 1);
+};
+
 export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: SeriesOut): void => {
   const { status } = live;
   const cluster = { cluster: status.id };

@@ -76,6 +76,8 @@ export const playJob = (config = jobWith(), past: Past | null = null) => {
     /** The current value of a series of `h:1`. */
     valueOf: (name: string): number | undefined =>
       series.values().find(({ labels }) => labels.__name__ === name && labels.node === 'h:1')?.value,
+    /** The kinds of finding that rules can see. */
+    kinds: () => [...series.values()].flatMap(({ labels }) => (labels.__name__ === 'quorate_cluster_finding' ? [labels.kind] : [])),
     count: (kind: NewEvent['kind']): number => events.filter((event) => event.kind === kind).length,
     push: (name: string, job = 'web'): void =>
       step({

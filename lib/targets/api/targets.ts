@@ -56,6 +56,8 @@ const probeWithOrWithoutTls = async (text: string, credentials?: Credentials): P
   const plain = await live().targets.probeAddress(parsed.url, credentials);
   if (text.includes('://') || !isOnlyOpen(plain)) return plain;
   const secured = await live().targets.probeAddress({ ...parsed.url, scheme: 'https' }, credentials);
+  // MySQL offers both at one port, by default with a certificate that a TCP check couldn't verify.
+  if (plain.isMysql === true && secured.found.every(({ kind }) => kind === 'tcp')) return plain;
   return isOnlyOpen(secured) || secured.found.length === 0 ? plain : secured;
 };
 

@@ -62,6 +62,15 @@ groups:
         annotations:
           summary: Quorate can’t read {{ $value }} of the members of {{ $labels.cluster }}.
           description: Check the address, the credentials and the TLS settings.
+      - alert: CheckNeedsLogin
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"checks-paused|needs-login"})
+        for: 15s
+        keep_firing_for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: The check of {{ $labels.cluster }} needs a working MySQL login.
+          description: While this lasts, a failure may go unnoticed.
       - alert: NoLeader
         expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|holder-stopped|holder-silent|elections-fail|no-lock"}
         for: 15s

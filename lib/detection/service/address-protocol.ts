@@ -78,7 +78,9 @@ export const detectProtocol = async (
   isAnew = false,
 ): Promise<Spoken> => {
   const greeter = greeterOf(connector, hostOf(address), portOf(address, scheme === 'https' ? 443 : 80));
-  if (isAnew || greeter.protocol === undefined) {
+  // Another look would be a failed login, and the real one shows just as well whether MySQL is still there.
+  const canLogIn = greeter.protocol === 'mysql' && access.authorization !== null;
+  if ((isAnew && !canLogIn) || greeter.protocol === undefined) {
     const signal = AbortSignal.timeout(CONNECT_MS);
     try {
       const { protocol = null, ban = null } = (await greeter.learn(signal)) ?? {};

@@ -6,6 +6,7 @@ import { eventually } from '#bench/harness/wait.ts';
 import type { Found } from '#lib/detection/plan.ts';
 import {
   MYSQL_BAN,
+  MYSQL_GREETING,
   serveDenyingMysql,
   serveTcp,
   SSH_GREETING,
@@ -51,6 +52,7 @@ const search = (t: TestContext, address: string, keys: object = {}) => {
   return {
     seeds,
     waiting,
+    pass: (ms: number) => (now += ms),
     error: () => found?.errors[address] ?? '',
     /** @returns the pauses in seconds */
     run: async (seconds: number): Promise<number[]> => {
@@ -168,4 +170,38 @@ test('a web server that comes up behind a proxy during a search isn’t taken fo
   assert.match(error(), /speaks no protocol that Quorate knows/);
   await run(600);
   assert.match(error(), /answered 400/);
+});
+
+test('a search sends MySQL no further login while the answer to one is delayed', async (t) => {
+  const { address, seen } = await serveTcp(t, (socket) => socket.write(MYSQL_GREETING));
+  const { run, pass } = search(t, address);
+  await eventually('the login', () => seen.connections === 2 && count(seen.received, '_password') === 2);
+  pass(5000);
+  await run(10);
+  assert.equal(seen.connections, 2); // the first is for its greeting
+});
+
+test('a password for a known MySQL is tried without another anonymous login', async (t) => {
+  const { address, counts } = await serveDenyingMysql(t);
+  const connector = onlyAt(address);
+  for (const authorization of [null, `Basic ${btoa('quorate:old')}`]) {
+    const url = parseAddress(address) ?? assert.fail();
+    assert.ok((await probeAddress(url, connector, () => 0, { authorization, tls: null })).isMysql);
+  }
+  assert.equal(count(counts.users.join(), 'quorate-check'), 1);
+});
+
+test('Vault isn’t asked for its members without a token, since it would audit each denial', async (t) => {
+  const body = JSON.stringify({
+    is_self: true,
+    leader_cluster_address: 'https://a:8201',
+    raft_committed_index: 1,
+  });
+  const { address, seen } = await serveTcp(t, (socket) =>
+    socket.once('data', () => socket.end(`HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n${body}`)),
+  );
+  await search(t, address, { system: 'vault' }).run(10);
+  assert.doesNotMatch(seen.received, /raft\/configuration/);
+  await search(t, address, { system: 'vault', bearer_token: 't' }).waiting();
+  assert.match(seen.received, /raft\/configuration/);
 });

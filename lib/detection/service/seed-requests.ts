@@ -29,6 +29,8 @@ const requestOnce =
   (endpoint, known) => {
     const sent = requestTo(member, endpoint, known);
     if (sent === null) return null;
+    // Vault would write each denial to its audit log.
+    if (endpoint.needsLogin === true && member.access.authorization === null) return null;
     const { url, target } = sent;
     const mayLogIn = 'tokenPath' in endpoint && member.access.authorization !== null;
     const timeoutMs = endpoint.timeoutMs + (mayLogIn ? LOGIN_MS : 0);
@@ -50,8 +52,9 @@ const requestOnce =
         body: null,
         status: null,
       });
-    // A server may wait forever for the rest of a request in another protocol.
-    const isUnderstood = 'path' in endpoint || ('protocol' in endpoint && endpoint.protocol === 'any');
+    // A server may wait forever for the rest of a request in another protocol. MySQL has greeted, and may delay its refusal.
+    const isUnderstood =
+      'path' in endpoint || ('protocol' in endpoint && ['any', 'mysql'].includes(endpoint.protocol));
     const closesAtTimeout = sharing === 'unknown' && (!isUnderstood || endpoint.port !== undefined);
     return probeOnce(target, timeoutMs, { clock, connector }, (_target, options) =>
       createQueuedProber(

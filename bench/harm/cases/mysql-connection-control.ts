@@ -57,6 +57,10 @@ export const harm: HarmCase = {
     if (server === undefined) return;
     const ask = async (...statements: string[]): Promise<string> =>
       String(await administer(server, statements));
+    const heldThreads = async () =>
+      Number(
+        await ask("SELECT count(*) FROM information_schema.processlist WHERE user LIKE 'quorate-check%'"),
+      );
     const started = () => eventually('MySQL runs', () => ask('SELECT 1'), 120_000);
     // It counts unfinished handshakes only for addresses that have a name.
     const own = server.address.replace(/\d+$/, '254');
@@ -86,9 +90,7 @@ export const harm: HarmCase = {
       const app = { host: server.address, user: 'app', password: 'q', ssl: { rejectUnauthorized: false } };
       const client = await repeat(seconds, 1, async () => {
         for (const alert of await firing(product)) alerts.add(alert);
-        const sql =
-          "SELECT count(*) FROM information_schema.processlist WHERE user LIKE 'quorate-check%'";
-        delayed = Math.max(delayed, Number(await ask(sql)));
+        delayed = Math.max(delayed, await heldThreads());
         await runSql(app, ['SELECT 1'], AbortSignal.timeout(10_000));
       });
       report('logins of a client', ...client);
@@ -113,16 +115,25 @@ export const harm: HarmCase = {
     const product = await watch(names);
     await observe(product, 50);
     for (const name of names) await expect(product, name, 'in a new Quorate');
+    const endPauses = () => fetch(`${product.url}/-/reload`, { method: 'POST' });
+    // Between two tries: a server that freezes while it holds a login stays unknown.
+    await endPauses();
+    await eventually('a try begins', async () => (await heldThreads()) > 0, 180_000, 500);
+    await eventually('it ends', async () => (await heldThreads()) === 0, 60_000, 500);
     await cluster.freeze('db');
-    // It ends the pauses, as waiting would.
-    await fetch(`${product.url}/-/reload`, { method: 'POST' });
+    await endPauses();
     for (const name of names) await expect(product, name, 'frozen', /^down/);
+    const served = await administer(server, ["SELECT 'served'"], AbortSignal.timeout(3000)).then(
+      String,
+      String,
+    );
+    report('a client, frozen', served, served !== 'served');
     await cluster.kill('db');
     await cluster.restart('db');
     await started();
     for (const name of names) await expect(product, name, 'after its restart');
     await cluster.kill('db');
-    await fetch(`${product.url}/-/reload`, { method: 'POST' });
+    await endPauses();
     for (const name of names) await expect(product, name, 'killed', /^down/);
   },
 };

@@ -291,7 +291,8 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       takeResponse(options, entry, answer);
       heard(entry, answer.monoAt, incarnationOf(answer), at);
     } else if (answer.isPaused === true) {
-      entry.runtime.record(answer);
+      // Checks that weren't sent didn't fail.
+      if (entry.runtime.last()?.error !== answer.error) entry.runtime.record(answer);
       entry.runtime.pause(answer.monoAt, answer.error ?? '');
       evaluate(entry, at);
     } else if (takeFailure(options, entry, spec, answer)) evaluate(entry, at);

@@ -162,3 +162,14 @@ test('another server gets no login, and the check says so', async (t) => {
   await eventually('it has left', () => seen.open.size === 0);
   assert.equal(seen.received, '');
 });
+
+test('logins that keep losing their connection pause the check, since MySQL counts them towards a ban', async (t) => {
+  const { probe, loginsArrive, seen } = await start(t, LOGIN);
+  for (const count of [1, 2]) {
+    await probe();
+    await loginsArrive(count);
+    for (const socket of seen.open) socket.end();
+    await eventually('it has left', () => seen.open.size === 0);
+  }
+  assert.match(await probe(), /^paused: .*closed/);
+});

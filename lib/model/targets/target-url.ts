@@ -118,7 +118,8 @@ export const urlSchemeOf = ({ kind, scheme }: Pick<Shown, 'kind' | 'scheme'>): s
 /** The URL that stands for a target. */
 export const formatTargetUrl = (target: Shown): string => {
   const { address, path = '/', grpcService, dnsName: name, dnsType = 'A' } = target;
-  const origin = `${urlSchemeOf(target)}://${address}`;
+  // A TCP check uses TLS only if it has a login.
+  const origin = `${target.kind === 'tcp' ? 'tcp' : urlSchemeOf(target)}://${address}`;
   if (name) return `${origin}/${name}?type=${dnsType}`;
   if (grpcService) return `${origin}/${grpcService}`;
   return path === '/' ? origin : `${origin}${path}`;

@@ -138,7 +138,7 @@ export const UNKNOWNS = {
   'checks-paused': unknown({
     meaning: 'No node of a job is known to be up or down, because its TCP check needs a working MySQL login.',
     find: (facts) => areAll(facts, 'unknown') && about(pausedNodes(facts)),
-    say: (_facts, { name }) => worded(message('verdict.checks-paused', { name })),
+    say: (_facts, { name }) => worded(message('headline.unknown', { name })),
     why: failingReason('unheard'),
     alerts: [CHECK_NEEDS_LOGIN],
     next: ({ name }) => message('next.check-login', { name }),

@@ -29,6 +29,7 @@ import { createSerfProber } from '../serf/network/probe.ts';
 import { loadClientRequest } from './clients.ts';
 import { createWithLoginPause } from './logins.ts';
 import { logInAndLeave } from './mysql-login.ts';
+import { withTokenRenewal } from './token-renewal.ts';
 
 export type { Flight, Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 
@@ -152,7 +153,8 @@ export const createQueuedProber = (
       closesAtTimeout ||
       (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'),
     open: (onClosed) => {
-      const prober = createProber(target, { clock, connector, onReset: onClosed });
+      const options = { clock, connector, onReset: onClosed };
+      const prober = withTokenRenewal(createProber(target, options), target, options);
       return turn.kind === 'heartbeat'
         ? prober
         : withPauseIfTooLarge(prober, queueOf(connector, turn.host, turn.port), url, clock);

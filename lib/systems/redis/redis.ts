@@ -17,7 +17,7 @@ export const REJECTED: readonly Rule[] = [
  * `INFO` of a server or a sentinel; each leaves out the section of the other. A sentinel may monitor several masters.
  * `group` is the one with the name of the cluster, or the only one.
  */
-const info: Rules<'group'> = {
+const info: Rules<'group' | 'neverLinked'> = {
   nativeRole: { text: '^role:(\\w+)$' },
   role: { field: 'nativeRole', map: { master: 'leader', slave: 'follower' }, mapDefault: null },
   leader: { host: { text: '^master_host:(.+)$' }, port: { text: '^master_port:(\\d+)$' } },
@@ -34,7 +34,11 @@ const info: Rules<'group'> = {
   ],
   confirmsWrites: { text: '^master_sync_in_progress:(1)$', map: { 1: false } },
   quorate_redis_master_link_up: { text: '^master_link_status:(\\w+)$', map: { up: 1, down: 0 } },
-  sources: { derive: ({ role }) => (role === 'follower' ? ['master'] : null) },
+  // A server that was pointed at a wrong address is no standby: its clients have lost their master.
+  neverLinked: { text: '^master_link_down_since_seconds:(-1)$' },
+  sources: {
+    derive: ({ role, neverLinked }) => (role === 'follower' && neverLinked == null ? ['master'] : null),
+  },
   runningSources: { derive: ({ quorate_redis_master_link_up: link }) => (link === 1 ? ['master'] : []) },
   isPrimaryCluster: { field: 'role', map: { leader: true }, mapDefault: null },
   ...writes,

@@ -14,7 +14,7 @@ export const withOutsideMaster = (
 ): Reading => {
   const { fields } = reading;
   const master = text(fields.leader);
-  if (fields.role !== 'follower' || master === null) return reading;
+  if (fields.sources == null || master === null) return reading;
   const leads = members.every(
     ({ node }) => node !== resolve(master) && (node === reading.node || known(node).role === 'follower'),
   );

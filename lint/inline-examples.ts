@@ -12,7 +12,10 @@ const STORE = "url: 'http://store.example'";
 
 /** A file around each key that isn't at the top level. The example replaces `HERE`. */
 const SURROUNDINGS: readonly (readonly [keys: readonly string[], file: string])[] = [
-  [['system', 'scheme', 'tls_config'], "clusters: [{ name: a, seeds: ['a.example:80'], HERE }]"],
+  [
+    ['system', 'scheme', 'tls_config', 'read_check'],
+    "clusters: [{ name: a, seeds: ['a.example:80'], HERE }]",
+  ],
   [['seeds'], 'clusters: [{ name: a, HERE }]'],
   [['exempt_topics'], "clusters: [{ name: a, system: kafka, seeds: ['a.example:80'], HERE }]"],
   [
@@ -27,6 +30,10 @@ const SURROUNDINGS: readonly (readonly [keys: readonly string[], file: string])[
   [['password', 'password_file'], 'basic_auth: { username: a, HERE }'],
   [['roles', 'token_endpoint_auth_method', 'end_session'], `{ ${SELF}, auth: { oidc: { ${OIDC}, HERE } } }`],
   [['claim'], `{ ${SELF}, auth: { oidc: { ${OIDC}, roles: { viewer: [a], HERE } } } }`],
+  [
+    ['trust_unverified_email'],
+    `{ ${SELF}, auth: { oidc: { ${OIDC}, roles: { claim: email, viewer: [a] }, HERE } } }`,
+  ],
   [['accounts'], 'auth: { HERE }'],
   [['allow_unsigned'], 'embed: { HERE }'],
   [['http2'], 'http_server_config: { HERE }'],

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+import { readCheckKeys } from '#lib/detection/config/read-check-keys.ts';
+import { writeCheckKeys } from '#lib/detection/config/write-check-keys.ts';
 import { duration } from '#lib/model/yaml/duration-schema.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { formatDuration } from '#lib/model/time.ts';
@@ -48,6 +50,8 @@ const converted = (): Schema => {
     override: ({ zodSchema, jsonSchema }) => {
       const title = zodSchema instanceof z.ZodPipe ? titleOf(zodSchema) : null;
       if (title !== null) jsonSchema.title = title;
+      if (Object.is(zodSchema, readCheckKeys)) jsonSchema.anyOf?.push({ type: 'boolean' });
+      if (Object.is(zodSchema, writeCheckKeys)) jsonSchema.type = ['object', 'boolean'];
       if (!(zodSchema instanceof z.ZodDefault)) return;
       const value: unknown = zodSchema.def.defaultValue;
       if (typeof value !== 'object')

@@ -57,7 +57,7 @@ export const authKeys = z.strictObject({
       trust_unverified_email: flag
         .default(false)
         .describe(
-          'Whether the claim `email` gives a role without `email_verified: true`. Set it only if users can’t choose their addresses.',
+          'Whether the claim `email` gives a role even if the provider hasn’t verified it. Set it only if users can’t choose their addresses.',
         ),
       end_session: flag
         .default(true)

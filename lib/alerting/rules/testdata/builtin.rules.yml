@@ -315,6 +315,13 @@ groups:
         annotations:
           summary: The disk of Quorate’s data folder {{ $labels.subject }} is almost full.
           description: "Free space, or lower the retention under storage. Details: {{ $labels.reason }}"
+      - alert: MonitorClockJumped
+        expr: quorate_monitor_trouble{kind="clock"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Quorate’s clock has jumped, or Quorate was stopped for days.
+          description: "Correct the clock, or confirm it in the notice on any page. Quorate trusts it by itself after a week. Details: {{ $labels.reason }}"
       - alert: MonitorDatabaseUnreachable
         expr: quorate_monitor_trouble{kind="database"} == 1
         labels:

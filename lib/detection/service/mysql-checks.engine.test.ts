@@ -6,15 +6,17 @@ import type { TestContext } from 'node:test';
 import { eventually } from '#bench/harness/wait.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
+import { provisionalTimeout } from '#lib/probes/probe-result.ts';
 import {
   MYSQL_GREETING,
   mysqlPacket,
   serveTcp,
   SSH_GREETING,
 } from '#lib/probes/testdata/greeting-servers.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
-import { createPlannedProber } from './planned-prober.ts';
+import { confirmationOf, createPlannedProber } from './planned-prober.ts';
 
 const host = '127.0.0.1';
 const DENIED = '\xff\x15\x04#28000Access denied';
@@ -172,4 +174,21 @@ test('logins that keep losing their connection pause the check, since MySQL coun
     await eventually('it has left', () => seen.open.size === 0);
   }
   assert.match(await probe(), /^paused: .*closed/);
+});
+
+test('a timeout causes no connection without a login if the check has one, or is paused', async (t) => {
+  const connectsAfterTimeout = (
+    { connector, port }: Awaited<ReturnType<typeof start>>,
+    login = {},
+  ): boolean => {
+    const { mock } = t.mock.method(greeterOf(connector, host, port), 'connect');
+    const options = { clock: systemClock, connector, onReset: () => undefined };
+    const confirmation = confirmationOf({ kind: 'tcp', host, port, ...login }, options, () => undefined);
+    confirmation?.follow(provisionalTimeout(systemClock, 'no greeting'));
+    confirmation?.end();
+    return mock.callCount() > 0;
+  };
+  assert.equal(connectsAfterTimeout(await start(t)), true);
+  assert.equal(connectsAfterTimeout(await start(t), LOGIN), false);
+  assert.equal(connectsAfterTimeout(await startPaused(t)), false);
 });

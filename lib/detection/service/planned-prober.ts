@@ -33,7 +33,8 @@ const serverOf = (target: ProbeTarget, { connector }: ProberOptions) => {
   return { where: `${host}:${port}`, greeter: (): Greeter => greeterOf(own, host, port) };
 };
 
-const confirmationOf = (
+/** The plain connections that show whether a silent target's host is up; null: it gets none. */
+export const confirmationOf = (
   target: ProbeTarget,
   options: ProberOptions,
   onLost: (answer: ProbeAnswer) => void,

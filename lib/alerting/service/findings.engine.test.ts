@@ -6,7 +6,7 @@ import { eventually } from '#bench/harness/wait.ts';
 import { alertsOf, KINDS } from '#lib/consensus/findings/registry.ts';
 import { statusOf } from '#lib/consensus/testdata/judged.ts';
 import { isOutage } from '#lib/consensus/verdict/outage.ts';
-import { verdictSeries } from '#lib/detection/series/series.ts';
+import { jobSeries, verdictSeries } from '#lib/detection/series/series.ts';
 import { configOf, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { REFUSALS } from '#lib/model/clusters/write-refusal.ts';
 
@@ -38,17 +38,19 @@ test('each finding raises the alerts that its record names, and each one that st
   t.after(receiver.stop);
   const route = { receiver: 'all', group_by: ['...'], group_wait: '0s' };
   const receivers = [{ name: 'all', webhook_configs: [{ url: receiver.url }] }];
-  const patient = ['MemberAlarm', 'ReplicasOutOfSync'].map((alert) => ({ alert, for: '1m' }));
+  const patient = ['MemberAlarm', 'ReplicasOutOfSync', 'StandbyNotReplicating'].map((alert) => ({
+    alert,
+    for: '1m',
+  }));
   const config = configOf(JSON.stringify({ notify: { route, receivers }, rule_overrides: patient }));
   const monitor = await start(freshFolder(), config);
   t.after(() => monitor.stop());
   for (const { id, record: _record, ...finding } of FINDINGS) {
     const status = { ...statusOf({ states: 'uuu' }), id, findings: [{ ...finding, subjects: [], since: 0 }] };
-    verdictSeries(
-      isOutage(status, null, 30_000) ? { ...status, isOutage: true } : status,
-      null,
-      (name, labels, value) => monitor.sample(name, value, labels),
-    );
+    const out: Parameters<typeof jobSeries>[1] = (name, labels, value) => monitor.sample(name, value, labels);
+    // Only jobs have these, and a job has no series of its verdict.
+    if (id === 'checks-paused' || id === 'needs-login') jobSeries(status, out);
+    else verdictSeries(isOutage(status, null, 30_000) ? { ...status, isOutage: true } : status, null, out);
     for (const [name, value, labels] of MEASURES) monitor.sample(name, value, { cluster: id, ...labels });
   }
   await monitor.advance(75_000);

@@ -52,7 +52,14 @@ test('dashboards are as they were last saved, whatever was changed, refused or r
           else if (what === 'edit') {
             await dashboards.edit(known.id, draft(name), known.version);
             const version = known.version + 1;
-            model.set(known.id, { ...known, version, changedAt: now, draft: draft(name) });
+            const { variablesChangedAt = known.changedAt } = known; // all drafts have the same variables
+            model.set(known.id, {
+              ...known,
+              version,
+              changedAt: now,
+              variablesChangedAt,
+              draft: draft(name),
+            });
           } else if (what === 'remove') {
             await dashboards.remove(known.id, known.version);
             model.delete(known.id);

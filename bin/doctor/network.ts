@@ -17,6 +17,7 @@ import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { maskUrl } from '#lib/model/rights/secret.ts';
+import { timerMs } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import type { Discovered } from '#lib/settings/config-manager.ts';
@@ -118,7 +119,7 @@ const scrape = async (
   if (refusal !== null) return error(refusal, 'correct the scrape job');
   const { origin, hostname, pathname, search } = new URL(url);
   const client = connector.client(origin, access, { connectTimeout: timeoutMs });
-  const signal = AbortSignal.timeout(timeoutMs);
+  const signal = AbortSignal.timeout(timerMs(timeoutMs));
   try {
     const headers = await untilAborted(connector.headers(access), signal);
     const sentAt = Date.now();

@@ -108,6 +108,8 @@ export interface ProbeRequest {
   readonly afterMs: number;
   /** Over a new connection. */
   readonly fresh: boolean;
+  /** It is sent even if the gate has held the last one back. Absent: false. */
+  readonly endsWait?: true;
 }
 
 /** What the caller has to do after a step. */

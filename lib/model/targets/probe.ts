@@ -1,6 +1,7 @@
 import type { NodeId, ProbeOutcome } from '../clusters/node.ts';
 import type { Ms } from '../time.ts';
 import type { Expiries } from './certificate.ts';
+import type { Hold } from './hold.ts';
 import type { ProbeTarget } from './probe-target.ts';
 
 /** The result of one probe, with all the evidence. */
@@ -34,6 +35,8 @@ export interface ProbeAnswer {
   readonly isCopy?: true;
   /** No request was sent, and an earlier failure stands. So it doesn't show that the network works. */
   readonly isRepeated?: true | undefined;
+  /** The gate has held its request back. A lesser one may have stood in for it, such as a plain connection. */
+  readonly hold?: Hold | undefined;
   /** The check has stopped for lack of a working login, so the state of its server is unknown. */
   readonly isPaused?: true | undefined;
   /** The server of a TCP check holds each connection against us, so it must be checked less often. */

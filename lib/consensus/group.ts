@@ -2,38 +2,22 @@ import type { EventDraft } from '#lib/model/event.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
-import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Dependencies, PlainMember } from './findings/facts.ts';
 import { findingIn, hasFinding } from './findings/lookup.ts';
+import { createMemory } from './group-memory.ts';
+import type { GroupMemory } from './group-memory.ts';
 import { createHistory } from './history/history.ts';
-import { createLeaderChanges } from './history/leader-changes.ts';
-import type { LeaderChanges } from './history/leader-changes.ts';
 import { transitions } from './history/transitions.ts';
-import { createUncleanElections } from './history/unclean-elections.ts';
-import type { UncleanElections } from './history/unclean-elections.ts';
 import { plainGroup } from './plain-group.ts';
-import {
-  isDependent,
-  neededFields,
-  reportsSources,
-  statementEndpoint,
-  takesWrites,
-} from './readings/adapter.ts';
+import { isDependent, reportsSources, statementEndpoint } from './readings/adapter.ts';
 import type { Adapter } from './readings/adapter.ts';
-import {
-  currentMs,
-  dataEndpoints,
-  endpointsWith,
-  fieldCurrentMs,
-  sharedEndpoints,
-} from './readings/endpoints.ts';
-import { createMemberMetrics } from './readings/member-metrics.ts';
-import type { MemberMetrics, MemberMetricsLog } from './readings/member-metrics.ts';
+import { dataEndpoints, endpointsWith, sharedEndpoints } from './readings/endpoints.ts';
+import type { MemberMetrics } from './readings/member-metrics.ts';
 import { readingOf, reportOf } from './readings/reading-of.ts';
 import type { Read } from './readings/reading-of.ts';
 import { createRepeatedBodies } from './readings/repeated-bodies.ts';
@@ -49,28 +33,18 @@ import type { Headings } from './view/headings.ts';
 import { POLICIES } from './view/leader/leadership-policy.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
-import { createDepartures } from './view/members/departures.ts';
-import type { Departures } from './view/members/departures.ts';
 import { withDropped } from './view/members/dropped.ts';
-import { createIdentity } from './view/members/identity.ts';
-import type { Identity } from './view/members/identity.ts';
+import { createNeeds } from './view/needs.ts';
 import { createNovelty } from './view/novelty.ts';
 import type { Novelty } from './view/novelty.ts';
 import type { Outlook } from './view/outlook.ts';
-import { createConsumerGroups } from './view/partitions/consumer-groups.ts';
-import type {
-  ConsumerGroup,
-  ConsumerGroups,
-  ConsumerGroupsSummary,
-} from './view/partitions/consumer-groups.ts';
+import type { ConsumerGroup, ConsumerGroupsSummary } from './view/partitions/consumer-groups.ts';
 import type { GroupsPage, GroupsQuery, GroupsSummary } from './view/partitions/replication-groups.ts';
 import { haveTold, standbyOf } from './view/standby.ts';
 import { createView } from './view/planned-view.ts';
-import { createUncounted, obstacleOf, withoutMembers } from './view/quorum/obstacles.ts';
-import type { MemberObstacle, Uncounted } from './view/quorum/obstacles.ts';
+import { obstacleOf, withoutMembers } from './view/quorum/obstacles.ts';
+import type { MemberObstacle } from './view/quorum/obstacles.ts';
 import { unreadableIn } from './view/readability.ts';
-import { createRecovery } from './view/recovery.ts';
-import type { Recovery } from './view/recovery.ts';
 import { createRefusedLogins } from './view/refused-logins.ts';
 import { shownCluster } from './view/shown-cluster.ts';
 import type { ClusterSnapshot } from './view/view.ts';
@@ -90,19 +64,6 @@ export interface GroupNumbers {
   readonly consumers: ConsumerGroupsSummary | null;
   /** Absent for a job, and for the past. */
   readonly basis?: Basis;
-}
-
-/** What outlives a change of the members. */
-interface GroupMemory {
-  readonly departures: Departures;
-  /** Null: its members report nothing. */
-  readonly identity: Identity | null;
-  readonly leaderChanges: LeaderChanges;
-  readonly consumers: ConsumerGroups;
-  readonly elections: UncleanElections;
-  readonly metrics: MemberMetricsLog;
-  readonly recovery: Recovery;
-  readonly followUncounted: Uncounted;
 }
 
 /** A monitored cluster: takes probe results of its members, and produces its status and events. */
@@ -201,28 +162,6 @@ const plainMembers = (
     return { node, labels, state: withheld ? 'up' : state, silentSince, readError, isMaintained, condition };
   });
 
-const createMemory = (
-  cluster: string,
-  adapter: Adapter | null,
-  restored: ClusterStatus | null,
-): GroupMemory => ({
-  identity:
-    adapter === null ? null : createIdentity(adapter, restored?.system === adapter.id ? restored : null),
-  leaderChanges: createLeaderChanges(restored),
-  departures: createDepartures(),
-  followUncounted: createUncounted(),
-  recovery: createRecovery(
-    new Map(
-      Object.entries(adapter?.fields ?? {}).flatMap(([name, rules]) =>
-        'lacksReplicas' in rules ? [[name, currentMs(adapter?.endpoints[name])]] : [],
-      ),
-    ),
-  ),
-  consumers: createConsumerGroups(adapter === null ? 0 : fieldCurrentMs(adapter, 'consumerGroups')),
-  elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
-  metrics: createMemberMetrics((endpoint) => currentMs(adapter?.endpoints[endpoint])),
-});
-
 const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group => {
   let status = restored;
   /** They only depend on the plan. Thousands of them are compared quickly if they stay the same object. */
@@ -303,24 +242,9 @@ export const createGroup = (
     adapter.groupMajorities === 'held',
   );
   const { consumers, elections, departures, metrics, identity, leaderChanges, recovery } = memory;
-  const needs = neededFields(adapter);
-  const needed = (node: NodeId): string => {
-    if (needs.length === 0) return '';
-    const known: Readonly<Record<string, FieldValue>> = view.known(node);
-    return needs.map((name) => String(known[name] ?? '')).join('');
-  };
+  const needs = createNeeds(plan, adapter, view.known);
   const mayBeStandby = reportsSources(adapter);
   let isPrimary: boolean | null = mayBeStandby ? null : true;
-  /** Also what its checks as a client need. */
-  const allNeeded = (node: NodeId): string => {
-    const probed = plan.members.find((each) => each.node === node)?.address;
-    const known = view.known(node);
-    const address = probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), known, []);
-    const listed =
-      known.clientAddresses === undefined ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
-    return `${needed(node)}${address ?? ''}${listed}${takesWrites(adapter, known)}`;
-  };
-  const planned = new Map(plan.members.map(({ node }) => [node, allNeeded(node)]));
   const responded = new Set<NodeId>();
   /** Members that have yet to be asked for the replication groups that only they report. */
   const unasked = new Set(adapter.groupMajorities === 'held' ? plan.members.map(({ node }) => node) : []);
@@ -377,7 +301,7 @@ export const createGroup = (
       for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
       if (
         isLater ||
-        (isStatement && needed(spec.node) === '') ||
+        (isStatement && needs.areEmpty(spec.node)) ||
         adapter.endpoints[spec.reads]?.insteadOf === statement
       )
         responded.add(spec.node);
@@ -396,10 +320,7 @@ export const createGroup = (
     isPrimary: () => isPrimary,
     obstacleOf: findObstacle,
     known: view.known,
-    hasOtherNeeds: (node) => {
-      const last = planned.get(node);
-      return planned.set(node, allNeeded(node)).get(node) !== last;
-    },
+    hasOtherNeeds: needs.haveChanged,
     startedAt: (node) => {
       const { startedAt } = view.known(node);
       return typeof startedAt === 'number' ? startedAt : null;

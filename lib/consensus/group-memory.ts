@@ -1,0 +1,55 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+
+import { createLeaderChanges } from './history/leader-changes.ts';
+import type { LeaderChanges } from './history/leader-changes.ts';
+import { createUncleanElections } from './history/unclean-elections.ts';
+import type { UncleanElections } from './history/unclean-elections.ts';
+import type { Adapter } from './readings/adapter.ts';
+import { currentMs, fieldCurrentMs } from './readings/endpoints.ts';
+import { createMemberMetrics } from './readings/member-metrics.ts';
+import type { MemberMetricsLog } from './readings/member-metrics.ts';
+import { createDepartures } from './view/members/departures.ts';
+import type { Departures } from './view/members/departures.ts';
+import { createIdentity } from './view/members/identity.ts';
+import type { Identity } from './view/members/identity.ts';
+import { createConsumerGroups } from './view/partitions/consumer-groups.ts';
+import type { ConsumerGroups } from './view/partitions/consumer-groups.ts';
+import { createUncounted } from './view/quorum/obstacles.ts';
+import type { Uncounted } from './view/quorum/obstacles.ts';
+import { createRecovery } from './view/recovery.ts';
+import type { Recovery } from './view/recovery.ts';
+
+/** What outlives a change of the members. */
+export interface GroupMemory {
+  readonly departures: Departures;
+  /** Null: its members report nothing. */
+  readonly identity: Identity | null;
+  readonly leaderChanges: LeaderChanges;
+  readonly consumers: ConsumerGroups;
+  readonly elections: UncleanElections;
+  readonly metrics: MemberMetricsLog;
+  readonly recovery: Recovery;
+  readonly followUncounted: Uncounted;
+}
+
+export const createMemory = (
+  cluster: string,
+  adapter: Adapter | null,
+  restored: ClusterStatus | null,
+): GroupMemory => ({
+  identity:
+    adapter === null ? null : createIdentity(adapter, restored?.system === adapter.id ? restored : null),
+  leaderChanges: createLeaderChanges(restored),
+  departures: createDepartures(),
+  followUncounted: createUncounted(),
+  recovery: createRecovery(
+    new Map(
+      Object.entries(adapter?.fields ?? {}).flatMap(([name, rules]) =>
+        'lacksReplicas' in rules ? [[name, currentMs(adapter?.endpoints[name])]] : [],
+      ),
+    ),
+  ),
+  consumers: createConsumerGroups(adapter === null ? 0 : fieldCurrentMs(adapter, 'consumerGroups')),
+  elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
+  metrics: createMemberMetrics((endpoint) => currentMs(adapter?.endpoints[endpoint])),
+});

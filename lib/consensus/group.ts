@@ -263,6 +263,7 @@ export const createGroup = (
     (isSameCheck ? before?.clientChecks : null) ??
     createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt, plan.readIntervalMs);
   const ids = plan.members.map(({ node }) => node);
+  clientChecks.keep(ids);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const logins = createRefusedLogins(adapter, view.known);
@@ -293,7 +294,6 @@ export const createGroup = (
       });
       view.read(reading);
       logins.take(spec, answer, reading);
-      if (reading.error === null) clientChecks.noteResponse(answer.monoAt);
       novelty = noveltyOf(spec.key, reading);
       repeated = clientChecks.takeHealth(reading) ? spec.key : null;
       recovery.take(reading, isStatement || spec.endpoint === 'liveness');

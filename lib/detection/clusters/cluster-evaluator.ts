@@ -7,6 +7,7 @@ import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { seriesLiveness } from '../from-series/liveness.ts';
+import { createDeafness, NOTICED_MS } from './deafness.ts';
 import { isHostDown } from './host-down.ts';
 import { heardCounts } from '../series/series.ts';
 import { silentSince } from '../nodes/monitored-node.ts';
@@ -49,6 +50,7 @@ export const createClusterEvaluator = (
   /** The rest of the current round; null: it has ended. */
   let due: Generator<Group, void> | null = null;
   let areProbesPostponed = false;
+  const deafness = createDeafness(health);
 
   /** Which peers hear a member, and whether a write succeeds, may change without a status event. @returns whether they did */
   const noteMeasures = (group: Group): boolean => {
@@ -111,6 +113,7 @@ export const createClusterEvaluator = (
     const { dependsOn } = group.plan;
     const dependencies =
       dependsOn && new Map(dependsOn.map((id) => [id, registry.groups.get(id)?.status() ?? null]));
+    deafness.excuse(group);
     const drafts = group.evaluate(at, liveness, dependencies, () => stoppableIn(group, at.mono));
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
@@ -165,6 +168,8 @@ export const createClusterEvaluator = (
     }
     reports.catchUp(group);
     if (isPaused(group, at)) {
+      // An observer's stalls aren't in our log.
+      if (!isolation.holds()) group.clientChecks?.excuseBetween(at.mono - NOTICED_MS, at.mono);
       versions.touch(`c:${group.plan.id}`); // after our restart, pages don't have its last status yet
       return false;
     }
@@ -214,6 +219,7 @@ export const createClusterEvaluator = (
      */
     begin: (at: Instant, isFull: boolean, isBehind = false): void => {
       areProbesPostponed = isBehind;
+      deafness.follow(at.mono, isBehind);
       due = null;
       if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return;
       hasBegun = registry.groups.size > 0;

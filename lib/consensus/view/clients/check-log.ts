@@ -54,9 +54,10 @@ export class CheckLog {
     this.#excusedAt = now;
   }
 
-  /** The same, unless they began before `from`. */
-  excuseSince(from: Ms, now: Ms): void {
-    if ((this.#firstFailure?.at ?? now) >= from) this.excuse(now);
+  /** The same, unless they began before `from` or after `to`. */
+  excuseBetween(from: Ms, to: Ms): void {
+    const first = this.#firstFailure;
+    if (to > this.#excusedAt && (first === null || (first.at >= from && first.sentAt < to))) this.excuse(to);
   }
 
   /** Continues a failure from before our restart, until the first result. */

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { statusOf } from '#lib/consensus/testdata/judged.ts';
+import { HANGS, playCluster } from '#lib/detection/testdata/cluster.ts';
 import { repeatedFailure } from '#lib/probes/probe-result.ts';
 
 import { CheckLog } from './check-log.ts';
@@ -40,4 +41,25 @@ test('a write check that Quorate holds back is reported as one that can’t run'
     did: 'connect',
     error: 'an SSH server listens there',
   });
+});
+
+test('failures count however rarely a cluster is evaluated, and go with their member', () => {
+  const spec = playCluster().state.probes().get('kv/n1/client') ?? assert.fail();
+  const checks = createClientChecks(undefined, null, 0);
+  const failingAt = (at: number) => [...checks.evidence(['n1'], () => false, at).failing.keys()];
+  failingAt(0);
+  for (const at of [1000, 7000])
+    checks.take(spec, {
+      sentAt: at,
+      at,
+      monoAt: at,
+      rttMs: 0,
+      error: null,
+      body: null,
+      status: null,
+      ...HANGS,
+    });
+  assert.deepEqual(failingAt(10_000), ['n1']);
+  checks.keep(['n2']);
+  assert.deepEqual(failingAt(10_000), []);
 });

@@ -46,9 +46,6 @@ const RESUMED_CHECKS: Readonly<Record<string, ClientResult['outcome']>> = {
   'no-connections': 'unreachable',
 };
 
-/** Evaluations and responses stop for this long only while the monitor itself stalls or has no network. */
-const PAUSE_MS: Ms = 3000;
-
 /** Null: the check couldn't be run. */
 export const resultOf = ({ body, isRepeated, error }: ProbeAnswer): ClientResult | null => {
   // Quorate itself has held the check back, as it does at a port of another protocol.
@@ -82,7 +79,6 @@ export const createClientChecks = (
   const checks = new Map<NodeId, CheckLog>();
   const healths = new Map<NodeId, CheckLog>();
   const writes = new CheckLog(2 * (limits?.intervalMs ?? 0) + (limits?.timeoutMs ?? 0));
-  let workedAt = Infinity;
   const logOf = (logs: Map<NodeId, CheckLog>, node: NodeId): CheckLog => {
     const log = logs.get(node) ?? new CheckLog(MEMBER_CURRENT_MS, logs === checks ? readIntervalMs : 0);
     logs.set(node, log);
@@ -114,9 +110,14 @@ export const createClientChecks = (
       const health = healthIn(fields);
       return health !== null && logOf(healths, node).take({ ...health, sentAt, at });
     },
-    /** A member has responded, so the monitor works, even if the cluster needs no evaluation. */
-    noteResponse: (now: Ms): void => {
-      if (now - workedAt < PAUSE_MS) workedAt = Math.max(workedAt, now);
+    /** The monitor itself has stalled or had no network, which explains the failures that began meanwhile. */
+    excuseBetween: (from: Ms, to: Ms): void => {
+      for (const log of [writes, ...checks.values()]) log.excuseBetween(from, to);
+    },
+    /** Forgets all other members. */
+    keep: (nodes: readonly NodeId[]): void => {
+      for (const logs of [checks, healths])
+        for (const node of logs.keys()) if (!nodes.includes(node)) logs.delete(node);
     },
     /** A lost quorum explains why writes fail, so they must fail anew once it is back. */
     excuseWrites: (now: Ms): void => writes.excuse(now),
@@ -126,9 +127,6 @@ export const createClientChecks = (
       explains: (node: NodeId, last: Checked, isOwnWord: boolean) => boolean,
       now: Ms,
     ): ClientEvidence => {
-      if (now - workedAt >= PAUSE_MS)
-        for (const log of [writes, ...checks.values()]) log.excuseSince(workedAt - PAUSE_MS, now);
-      workedAt = now;
       const members = new Map<NodeId, Checked>();
       const failing = new Map<NodeId, Checked>();
       for (const node of nodes) {

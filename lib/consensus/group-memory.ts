@@ -8,6 +8,8 @@ import type { Adapter } from './readings/adapter.ts';
 import { currentMs, fieldCurrentMs } from './readings/endpoints.ts';
 import { createMemberMetrics } from './readings/member-metrics.ts';
 import type { MemberMetricsLog } from './readings/member-metrics.ts';
+import { createGaps } from './view/gaps.ts';
+import type { Gaps } from './view/gaps.ts';
 import { createDepartures } from './view/members/departures.ts';
 import type { Departures } from './view/members/departures.ts';
 import { createIdentity } from './view/members/identity.ts';
@@ -28,6 +30,7 @@ export interface GroupMemory {
   readonly consumers: ConsumerGroups;
   readonly elections: UncleanElections;
   readonly metrics: MemberMetricsLog;
+  readonly gaps: Gaps;
   readonly recovery: Recovery;
   readonly followUncounted: Uncounted;
 }
@@ -41,6 +44,7 @@ export const createMemory = (
     adapter === null ? null : createIdentity(adapter, restored?.system === adapter.id ? restored : null),
   leaderChanges: createLeaderChanges(restored),
   departures: createDepartures(),
+  gaps: createGaps(adapter),
   followUncounted: createUncounted(),
   recovery: createRecovery(
     new Map(

@@ -7,7 +7,8 @@ import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import type { Dependencies, PlainMember } from './findings/facts.ts';
+import type { Dependencies, Facts, PlainMember } from './findings/facts.ts';
+import { explainsGap } from './findings/gaps.ts';
 import { findingIn, hasFinding } from './findings/lookup.ts';
 import { createMemory } from './group-memory.ts';
 import type { GroupMemory } from './group-memory.ts';
@@ -15,7 +16,6 @@ import { createHistory } from './history/history.ts';
 import { transitions } from './history/transitions.ts';
 import { plainGroup } from './plain-group.ts';
 import { isDependent, reportsSources, statementEndpoint } from './readings/adapter.ts';
-import type { Adapter } from './readings/adapter.ts';
 import { dataEndpoints, endpointsWith, sharedEndpoints } from './readings/endpoints.ts';
 import type { MemberMetrics } from './readings/member-metrics.ts';
 import { readingOf, reportOf } from './readings/reading-of.ts';
@@ -241,7 +241,7 @@ export const createGroup = (
     sharedEndpoints(adapter),
     adapter.groupMajorities === 'held',
   );
-  const { consumers, elections, departures, metrics, identity, leaderChanges, recovery } = memory;
+  const { consumers, elections, departures, gaps, metrics, identity, leaderChanges, recovery } = memory;
   const needs = createNeeds(plan, adapter, view.known);
   const mayBeStandby = reportsSources(adapter);
   let isPrimary: boolean | null = mayBeStandby ? null : true;
@@ -282,6 +282,7 @@ export const createGroup = (
         repeated = clientChecks.take(spec, answer) ? spec.key : null;
         const result = resultOf(answer);
         if (spec.target.write === null) logins.takeCheck(spec, result);
+        if (result !== null) gaps.takeCheck(spec, result, answer.monoAt);
         const error = JSON.stringify({ ...result, durationMs: undefined });
         novelty = noveltyOf(spec.key, { error, fields: {}, observedAt: answer.monoAt });
       }
@@ -294,6 +295,7 @@ export const createGroup = (
       });
       view.read(reading);
       logins.take(spec, answer, reading);
+      gaps.take(spec, reading.error, answer.monoAt);
       novelty = noveltyOf(spec.key, reading);
       repeated = clientChecks.takeHealth(reading) ? spec.key : null;
       recovery.take(reading, isStatement || spec.endpoint === 'liveness');
@@ -358,7 +360,7 @@ export const createGroup = (
       const unread = unreadableIn(cluster, liveness);
       const unclean = elections.events();
       const dataError = blindSpots.error(cluster, mono);
-      const judged = judge({
+      const facts: Facts = {
         // Each replication group needs its own majority.
         cluster:
           dataError !== null && adapter.groupMajorities !== undefined ? withUnprovenMargin(cluster) : cluster,
@@ -379,6 +381,10 @@ export const createGroup = (
         known: view.known,
         before: status,
         now: wall,
+      };
+      const judged = judge({
+        ...facts,
+        gaps: gaps.lasting(seen.leader.node, (node) => explainsGap(facts, node)),
       });
       unreadable = new Set([
         ...unread.map(({ node }) => node),

@@ -1,3 +1,4 @@
+import { isUnasked } from '#lib/consensus/readings/reading-of.ts';
 import { emptyProjection, projectionFromJson } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
@@ -43,8 +44,8 @@ const REPLAN_MS_PER_PROBE = 0.25;
 const FULL_EVALUATION_MS = 1000;
 /** Outcomes without any response. Every other outcome shows that the network works. */
 const NO_ANSWER: readonly ProbeAnswer['outcome'][] = ['timeout', 'unreachable'];
-const isAnswered = ({ outcome, isRepeated }: ProbeAnswer): boolean =>
-  !NO_ANSWER.includes(outcome) && isRepeated !== true;
+const isAnswered = ({ outcome, isRepeated, hold }: ProbeAnswer): boolean =>
+  !NO_ANSWER.includes(outcome) && isRepeated !== true && hold === undefined;
 
 const emitStart = (output: Output, past: Past | null, boot: string): void => {
   output.restore(past === null ? emptyProjection : projectionFromJson(past.projection));
@@ -132,6 +133,7 @@ export const createMonitor = ({
     output.effects().probes = plan.probes;
     memberReports.keep(probes);
     readTimes.keep(probes);
+    for (const { memory } of groups.values()) memory.gaps.keep(probes, nodes);
     isolation.follow(plan);
     locator.outdate();
     for (const { id, heartbeat } of pushes.admit(planned)) nodeEvaluator.pushed(id, heartbeat, at);
@@ -205,6 +207,7 @@ export const createMonitor = ({
   const read = ({ key, index, answer }: Extract<Input, { kind: 'answer' }>, at: Instant): void => {
     const { spec, entry } = registry.probed(key, index) ?? {};
     if (spec === undefined) return;
+    if (isUnasked(answer)) return memberReports.takeUnasked(spec, answer.monoAt);
     if (spec.endpoint === 'canary') return isolation.canary(spec.key, isAnswered(answer), at.mono);
     planning.read(spec, answer);
     if (entry === undefined) return;

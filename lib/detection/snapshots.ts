@@ -4,6 +4,7 @@ import { message } from '#lib/messages/message.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { maskQuery } from '#lib/model/rights/secret.ts';
+import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { HeartbeatTarget, LiveChanges, LiveCluster, NodeDetail } from './live.ts';
@@ -86,6 +87,12 @@ export const changesSince = (
   };
 };
 
+/** Not every member offers every endpoint, so one that was never there is no failure to show. */
+const isExpected = ({ groups, readTimes }: MonitorState, spec: ProbeSpec): boolean =>
+  spec.endpoint === 'liveness' ||
+  (spec.endpoint !== 'canary' &&
+    (readTimes(spec).isAbsent !== true || spec.reads === groups.get(spec.job)?.endpoints.statement));
+
 /** Everything known about one node; null: it isn't monitored. */
 export const nodeDetail = (state: MonitorState, id: NodeId, at: Instant): NodeDetail | null => {
   const entry = state.nodes.get(id);
@@ -130,7 +137,7 @@ export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
   const probed = state
     .probes()
     .values()
-    .filter(({ endpoint }) => endpoint !== 'canary')
+    .filter((spec) => isExpected(state, spec))
     .map((spec): HeartbeatTarget => ({
       node: spec.node,
       job: spec.job,

@@ -28,7 +28,7 @@ export interface EnrichOptions {
 }
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
-const OF_OUR_ACCESS = ['WriteCheckFailing', 'LoginRefused'];
+const OF_OUR_ACCESS = ['WriteCheckFailing', 'LoginRefused', 'ReadingsMissing'];
 const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 
 /** The cause of the incident whose host, rack or zone a node has failed with. */

@@ -6,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { Clients } from '../readings/adapter.ts';
 import type { ClientEvidence } from '../view/clients/client-checks.ts';
+import type { Gap } from '../view/gaps.ts';
 import type { NodeLiveness } from '../view/liveness.ts';
 import type { MemberObstacle } from '../view/quorum/obstacles.ts';
 import type { Unreadable } from '../view/readability.ts';
@@ -44,6 +45,7 @@ export interface Facts {
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
   /** The error of each member that doesn't accept our credentials. */
   readonly refusedLogins?: ReadonlyMap<NodeId, string>;
+  readonly gaps?: readonly Gap[];
   /** See `Adapter`. */
   readonly maintenanceAlarms?: RegExp | undefined;
   readonly isProbedAtClientPort?: boolean | undefined;

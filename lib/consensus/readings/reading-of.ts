@@ -13,6 +13,13 @@ import type { Rules, Scope } from './rules.ts';
 const VERBATIM: readonly ProbeAnswer['outcome'][] = ['http-status', 'tls'];
 const DENIED: readonly number[] = [401, 403];
 
+/** Whether the server says that it has no such endpoint. */
+export const isAbsent = ({ status }: ProbeAnswer): boolean =>
+  status === 404 || status === 405 || status === 501;
+
+/** Whether a request had to wait for another one, so that its result is no evidence of anything. */
+export const isUnasked = ({ hold }: ProbeAnswer): boolean => hold?.reason === 'busy';
+
 export type Read = Pick<Reading, 'error' | 'isDenied' | 'fields'>;
 
 /** Reads a response body, using the adapter's rules. */
@@ -50,7 +57,7 @@ export const readingOf = (
     return {
       ...base,
       error: VERBATIM.includes(answer.outcome) ? (answer.error ?? answer.outcome) : answer.outcome,
-      isAbsent: answer.status === 404,
+      isAbsent: isAbsent(answer),
       isDenied:
         optional !== true &&
         !isWrongRole &&

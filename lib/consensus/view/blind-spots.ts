@@ -8,13 +8,16 @@ import type { Ms } from '#lib/model/time.ts';
 const SHARED_UNREAD_MS: Ms = 15_000;
 
 /** Failures of an endpoint in a row, with the first error. */
-interface Failing {
+export interface Failing {
   readonly since: Ms;
   readonly until: Ms;
   readonly error: string;
 }
 
-const continued = (before: Failing | null | undefined, { error, observedAt }: Reading): Failing | null =>
+export const continued = (
+  before: Failing | null | undefined,
+  { error, observedAt }: Pick<Reading, 'error' | 'observedAt'>,
+): Failing | null =>
   error === null
     ? null
     : { since: before?.since ?? observedAt, until: observedAt, error: before?.error ?? error };
@@ -48,6 +51,8 @@ export const createBlindSpots = (
   return {
     take: (reading: Reading): void => {
       const { node, endpoint, error, isDenied, observedAt } = reading;
+      // A missing endpoint says nothing about the data. If it has worked before, that is a gap.
+      if (reading.isAbsent === true) return;
       if (shared.includes(endpoint)) {
         failing = continued(failing, reading);
         if (error === null) hanging.clear();

@@ -10,7 +10,7 @@ import type { Adapter } from '../readings/adapter.ts';
 /** How systems say it whose responses have no status. */
 const IN_A_DENIAL = /WRONGPASS|invalid password|invalid authentication token|authentication failed/i;
 
-const hasLogin = ({ target }: ProbeSpec): boolean =>
+export const hasLogin = ({ target }: ProbeSpec): boolean =>
   target.kind === 'tcp'
     ? target.login !== undefined
     : 'access' in target && target.access.authorization !== null;

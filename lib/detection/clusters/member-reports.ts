@@ -20,6 +20,8 @@ import type { Pace, Schedule } from './schedule.ts';
 /** Reads what members report about themselves and their peers, and requests the probes that should follow. */
 export interface MemberReports {
   take(entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): void;
+  /** A request had to wait for another one. */
+  takeUnasked(spec: ProbeSpec, at: Ms): void;
   /** Reads the responses of a cluster that were held back. Call it before its evaluation. */
   catchUp(group: Group): void;
   /** The connection of a probe was closed, or somebody waits for its next result, even if that says nothing new. */
@@ -177,6 +179,11 @@ export const createMemberReports = (
       if (isClosed && liveness !== null && entry.decision.state !== 'down') output.request(liveness, 1, true);
       // The last response may have arrived after the heartbeat's own connection was closed.
       if (answer.outcome === 'reset' && spec.isHeartbeatToo === true) entry.runtime.reset();
+    },
+    takeUnasked: (spec, at) => {
+      if (spec.reads !== null) groups.get(spec.job)?.memory.gaps.takeUnsent(spec, at);
+      // Its next turn may be far away.
+      if (spec.target.kind === 'client') output.request(spec.key, REPEAT_MS);
     },
     hurry,
     paceOf: (cluster, at) => {

@@ -1,4 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
+import { isAbsent } from '#lib/consensus/readings/reading-of.ts';
 import { resultOf } from '#lib/consensus/view/clients/client-checks.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -10,15 +11,22 @@ export interface ReadTimes {
   /** The same, over a new connection. */
   readonly renewedAt: Ms;
   readonly failedAt: Ms;
+  /** The server has never had this endpoint. Absent: false. */
+  readonly isAbsent?: boolean;
 }
 
 const NEVER: ReadTimes = { okAt: -Infinity, renewedAt: -Infinity, failedAt: -Infinity };
 
 const withAnswer = (before: ReadTimes, { target }: ProbeSpec, answer: ProbeAnswer): ReadTimes => {
   const outcome = target.kind === 'client' ? resultOf(answer)?.outcome : answer.outcome;
-  if (outcome !== 'ok') return { ...before, failedAt: answer.monoAt };
+  if (outcome !== 'ok')
+    return {
+      ...before,
+      failedAt: answer.monoAt,
+      isAbsent: before.okAt === -Infinity && (before.isAbsent === true || isAbsent(answer)),
+    };
   const okAt = answer.monoAt - (answer.rttMs ?? 0);
-  return { ...before, okAt, renewedAt: answer.isRenewed === true ? okAt : before.renewedAt };
+  return { failedAt: before.failedAt, okAt, renewedAt: answer.isRenewed === true ? okAt : before.renewedAt };
 };
 
 /** Knows how old the results are that went into the last evaluation of each cluster. */

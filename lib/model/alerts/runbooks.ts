@@ -41,6 +41,7 @@ export const RUNBOOKS = [
   'StandbyNotReplicating',
   'ClusterReadOnly',
   'LoginRefused',
+  'ReadingsMissing',
   'MonitorDiskFailing',
   'MonitorDiskAlmostFull',
   'MonitorClockJumped',

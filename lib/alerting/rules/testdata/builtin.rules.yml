@@ -301,6 +301,15 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} refuses Quorate’s login."
           description: The password or token is wrong, has expired or was revoked. Until it is replaced, Quorate sees less of the cluster.
+      - alert: ReadingsMissing
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"partly-unread"})
+        for: 15s
+        keep_firing_for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: Some of Quorate’s checks of {{ $labels.cluster }} get no result.
+          description: While this lasts, a fault may go unnoticed. Settings ▸ Targets has the error of each request.
       - alert: MonitorDiskFailing
         expr: quorate_monitor_trouble{kind="disk-failing"} == 1
         labels:

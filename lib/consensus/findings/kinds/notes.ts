@@ -5,6 +5,7 @@ import { MEMBERS_MISSING } from '../alerts.ts';
 import { writesShow } from '../clients.ts';
 import { dependenciesThatAre } from '../dependencies.ts';
 import { reported } from '../facts.ts';
+import { gapReason } from '../gaps.ts';
 import { groupsWithoutSpare } from '../groups.ts';
 import { about, cause } from '../kind.ts';
 import { membersIn } from '../nodes.ts';
@@ -52,19 +53,6 @@ export const NOTES = {
     ],
     next: ({ name }) => message('next.login', { name }),
   }),
-  returning: cause({
-    meaning: 'A node of a group without votes responds again. It counts from its first heartbeat.',
-    effect: 'none',
-    find: (facts) => facts.view?.hasQuorum !== true && about(membersIn(facts, 'recovering')),
-    why: (_facts, { nodes }) => message('why.recovering', { nodes }),
-  }),
-  'few-replicas': cause({
-    meaning: 'Some partitions need every replica that they have.',
-    effect: 'none',
-    find: reported(({ view }) => view.hasQuorum && groupsWithoutSpare(view).length > 0),
-    why: reported(({ view }) => message('why.few-replicas', { names: groupNames(groupsWithoutSpare(view)) })),
-    next: () => message('next.add-replicas'),
-  }),
   'write-check-broken': cause({
     meaning: 'The write check is denied, or has never reached its address.',
     effect: 'none',
@@ -80,6 +68,36 @@ export const NOTES = {
         description: 'Check its address, its credentials and its permissions.',
       },
     ],
+  }),
+  'partly-unread': cause({
+    meaning: 'Members are up, but some of Quorate’s requests to them keep failing, or aren’t sent.',
+    effect: 'none',
+    find: ({ gaps = [] }) => about([...new Set(gaps.map(({ node }) => node))].sort()),
+    why: gapReason,
+    alerts: [
+      {
+        name: 'ReadingsMissing',
+        forMs: 15_000,
+        keepFiringForMs: 15_000,
+        severity: 'warning',
+        summary: 'Some of Quorate’s checks of {{ $labels.cluster }} get no result.',
+        description:
+          'While this lasts, a fault may go unnoticed. Settings ▸ Targets has the error of each request.',
+      },
+    ],
+  }),
+  returning: cause({
+    meaning: 'A node of a group without votes responds again. It counts from its first heartbeat.',
+    effect: 'none',
+    find: (facts) => facts.view?.hasQuorum !== true && about(membersIn(facts, 'recovering')),
+    why: (_facts, { nodes }) => message('why.recovering', { nodes }),
+  }),
+  'few-replicas': cause({
+    meaning: 'Some partitions need every replica that they have.',
+    effect: 'none',
+    find: reported(({ view }) => view.hasQuorum && groupsWithoutSpare(view).length > 0),
+    why: reported(({ view }) => message('why.few-replicas', { names: groupNames(groupsWithoutSpare(view)) })),
+    next: () => message('next.add-replicas'),
   }),
   assumption: cause({
     meaning: 'The verdict assumes something that Quorate can’t read.',

@@ -49,7 +49,8 @@ const RESUMED_CHECKS: Readonly<Record<string, ClientResult['outcome']>> = {
 /** Null: the check couldn't be run. */
 export const resultOf = ({ body, isRepeated, error }: ProbeAnswer): ClientResult | null => {
   // Quorate itself has held the check back, as it does at a port of another protocol.
-  if (isRepeated === true && error !== null) return { outcome: 'denied', did: 'connect', error };
+  if (isRepeated === true && body === null && error !== null)
+    return { outcome: 'denied', did: 'connect', error };
   try {
     return ClientResultSchema.parse(JSON.parse(new TextDecoder().decode(body ?? undefined)));
   } catch {

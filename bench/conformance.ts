@@ -67,11 +67,14 @@ const save = (
   run: Omit<Results, 'outcomes'>,
   fault: Fault,
   outcome: Outcome,
-  recording: Recording,
+  recording: Recording | null,
 ): void => {
   const stored = readResults().get(file);
   const isSame = stored?.tried === run.tried;
-  writeRecordings(file, { ...(isSame && readRecordings(file)), [fault.name]: recording });
+  writeRecordings(file, {
+    ...(isSame && readRecordings(file)),
+    ...(recording !== null && { [fault.name]: recording }),
+  });
   writeResults(file, { ...run, outcomes: { ...(isSame && stored.outcomes), [fault.name]: outcome } });
 };
 
@@ -96,10 +99,14 @@ const runSystem = async (file: string): Promise<boolean> => {
     if (appliesTo?.(system) === false) continue;
     try {
       cluster ??= await startCluster(secured, values.built);
-      const { outcome, recording, isHealthy } = await runTrial(fault, cluster, values.save);
+      const { outcome, recording, isHealthy } = await runTrial(
+        fault,
+        cluster,
+        values.save && fault.isUnrecorded !== true,
+      );
       const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
       print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);
-      if (recording !== null) save(file, { system: system.id, tried }, fault, outcome, recording);
+      if (values.save) save(file, { system: system.id, tried }, fault, outcome, recording);
       isRight &&= outcome.with.mistakes.length === 0;
       if (isHealthy) continue;
     } catch (cause) {

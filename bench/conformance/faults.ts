@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { Ms } from '#lib/model/time.ts';
 
+import { forgetConnections } from '../harness/forget-connections.ts';
 import { STALLED_MS } from '../harness/slow-disk.ts';
 import { eventually } from '../harness/wait.ts';
 import { YEAR_MS } from '../real/operator.ts';
@@ -13,6 +14,7 @@ import type { Member } from '../real/system.ts';
 import * as inject from './injections.ts';
 import type { Injection, Repair } from './injections.ts';
 import type { Expectations } from './outcome.ts';
+import { say } from './scene.ts';
 import type { Scene } from './scene.ts';
 import { restartWhenAllowed } from './stops.ts';
 
@@ -25,9 +27,11 @@ export interface Fault extends Expectations {
   readonly on: 'leader' | 'follower' | 'majority' | 'all' | 'none';
   /** Absent: it applies to every system. */
   readonly appliesTo?: (system: SecuredSystem) => boolean;
+  /** It affects single connections, which a replay doesn't have. */
+  readonly isUnrecorded?: true;
   /** Changes the cluster before Quorate starts. */
   readonly prepare?: (operator: Operator) => Promise<unknown>;
-  /** For a fault that begins by itself. */
+  /** For a fault that begins by itself, or needs a calm cluster. */
   readonly awaitBeginning?: (operator: Operator) => Promise<unknown>;
   /** @returns the repair; null: there is none that works for all systems, so the cluster is replaced */
   readonly inject: (victims: readonly Member[], scene: Scene) => Promise<Repair | null>;
@@ -38,6 +42,9 @@ const SLOW_MS: Ms = 500;
 const VALID_MS = { reloaded: 8000, restarted: 75_000 };
 /** Some systems refuse to work alone. */
 const ALONE_MS: Ms = 30_000;
+/** A new cluster is asked at the fast pace for this long. */
+const FAST_MS: Ms = 15_000;
+const RECOVERY_MS: Ms = 15_000;
 
 const PLACES = { leader: 'the leader', follower: 'a follower', all: 'all members' };
 
@@ -80,6 +87,25 @@ const foundOwnCluster: Fault['inject'] = async (victims, { operator, secured }) 
 
 /** Faults after which the cluster is replaced come last. */
 export const FAULTS: readonly Fault[] = [
+  {
+    name: 'forgotten-connections',
+    meaning:
+      'The packets of Quorate’s open connections are dropped, as by a firewall that has restarted. New connections work. That is harmless, and the cluster must be healthy again within 15 s.',
+    on: 'none',
+    mayOnlyPage: [],
+    healthyAfterMs: RECOVERY_MS,
+    isUnrecorded: true,
+    awaitBeginning: () => pause(FAST_MS),
+    inject: async (_victims, { operator, watchers }) => {
+      const { count, repair } = forgetConnections(
+        watchers.map(({ product }) => product),
+        operator.members,
+      );
+      say(`${count} connections are forgotten`);
+      await pause(RECOVERY_MS);
+      return repair;
+    },
+  },
   {
     name: 'killed-leader',
     meaning: 'The leader is killed. Without one, any member stands for it.',

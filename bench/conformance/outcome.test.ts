@@ -98,3 +98,12 @@ test('a harmless step must page nobody, but may demand a warning', () => {
     'called it healthy while a member failed its clients',
   ]);
 });
+
+test('after a fault that only Quorate notices, the cluster may be in doubt only for a while', () => {
+  const findings = [{ kind: 'unread', effect: 'hides', subjects: [] }];
+  const mistakesAt = (at: number) =>
+    outcomeOf({ healthyAfterMs: 15_000 }, { ...COURSE, writes: [] }, [
+      { name: 'with', verdicts: [{ ...HEALTHY, level: 'unknown', findings, at }], notices: () => [] },
+    ]).with.mistakes;
+  assert.deepEqual([mistakesAt(24_000), mistakesAt(26_000)], [[], ['not healthy again in time']]);
+});

@@ -43,6 +43,12 @@ export const firstCritical = (notices: readonly Notice[], { from, to }: Period):
   criticalAt(notices, from)[0] ??
   notices.find(({ at, isFiring, severity }) => at > from && at <= to && isFiring && severity === 'critical');
 
+/** Findings that don't hold up the suite. */
+const HARMLESS = ['writes-slow', 'restarted', 'certificate-expiring'];
+
+export const isHealthy = (verdict: Verdict | undefined): boolean =>
+  verdict?.findings.every(({ kind, effect }) => effect === 'none' || HARMLESS.includes(kind)) === true;
+
 /** A split accepts writes. */
 const claimsOutage = ({ findings }: Verdict): boolean =>
   findings.some(({ kind, effect }) => effect === 'stops-writes' && kind !== 'split');
@@ -86,6 +92,8 @@ export interface Stop extends Period {
 export interface Expectations {
   /** It is harmless, so no other critical alert may arrive, unless it causes an outage after all. */
   readonly mayOnlyPage?: readonly string[];
+  /** From this long after it began, the cluster must be called healthy. */
+  readonly healthyAfterMs?: Ms;
   /** This alert must arrive. */
   readonly mustWarn?: string;
   /** The write check of some systems notices that later, by design. */
@@ -112,6 +120,7 @@ export type Mistake =
   | 'called it healthy while a member failed its clients'
   | 'reported an outage while writes succeeded'
   | 'paged without need'
+  | 'not healthy again in time'
   | 'no warning'
   | 'allowed a stop that ended writes';
 
@@ -151,7 +160,7 @@ const findingOf = (expected: Expectations, course: Course, watched: Watched): Fi
   // A write that began before a failover may hang on after it.
   const lastFailedAt = writes.find(({ to }) => to === outage?.to)?.from ?? 0;
   const firing = notices.filter(({ isFiring }) => isFiring);
-  const { mayOnlyPage, mustWarn } = expected;
+  const { mayOnlyPage, mustWarn, healthyAfterMs = Infinity } = expected;
   const mistakes: Record<Mistake, boolean> = {
     'no critical alert in time': outage !== undefined && (alert?.at ?? Infinity) > dueAt,
     'called it working during the outage': verdicts.some(
@@ -164,6 +173,9 @@ const findingOf = (expected: Expectations, course: Course, watched: Watched): Fi
       mayOnlyPage !== undefined &&
       outage === undefined &&
       firing.some(({ name, severity }) => severity === 'critical' && !mayOnlyPage.includes(name)),
+    'not healthy again in time': verdicts.some(
+      (verdict) => verdict.at > period.from + healthyAfterMs && !isHealthy(verdict),
+    ),
     'no warning': mustWarn !== undefined && firing.every(({ name }) => name !== mustWarn),
     'allowed a stop that ended writes': stops.some(
       (stop) =>

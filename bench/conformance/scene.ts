@@ -13,7 +13,7 @@ import type { Secured } from '../real/secured-system.ts';
 
 import { mountDisk } from './injections.ts';
 import { noticesOf, notifyAtOnce } from './notices.ts';
-import { criticalAt } from './outcome.ts';
+import { criticalAt, isHealthy } from './outcome.ts';
 import type { Stop, Watched } from './outcome.ts';
 
 /** A running cluster to which its own client writes. */
@@ -98,12 +98,10 @@ export const startCluster = async (secured: Secured, isBuilt: boolean): Promise<
 };
 
 const CALM_MS: Ms = 5000;
-/** Findings that don't hold up the suite. */
-const HARMLESS = ['writes-slow', 'restarted', 'certificate-expiring'];
 
 const isWell = ({ verdicts, notices }: Watched): boolean =>
-  verdicts.at(-1)?.findings.every(({ kind, effect }) => effect === 'none' || HARMLESS.includes(kind)) ===
-    true && criticalAt(notices(), Date.now()).every(({ name }) => name.startsWith('Certificate'));
+  isHealthy(verdicts.at(-1)) &&
+  criticalAt(notices(), Date.now()).every(({ name }) => name.startsWith('Certificate'));
 
 /** Waits until writes succeed, the verdicts are healthy and no critical alert fires. @returns whether that happened */
 export const becomesHealthy = ({ operator, watchers }: Scene, withinMs: Ms): Promise<boolean> => {

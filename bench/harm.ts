@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -11,14 +12,19 @@ import { missingFor, versionOf } from './real/cluster.ts';
 
 /**
  * Watches real programs in ways that could harm them, while one of their own clients must keep working. Takes the names
- * of files in `harm/cases`, and `--checkout` with another built checkout to try.
+ * of files in `harm/cases`, `--checkout` with another built checkout to try, and `--times` to repeat each case.
+ * `--recovery` runs those in `harm/recovery` instead, in which holding back could cause a false page or hide an outage.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { checkout: { type: 'string', default: '.' } },
+  options: {
+    checkout: { type: 'string', default: '.' },
+    times: { type: 'string', default: '1' },
+    recovery: { type: 'boolean', default: false },
+  },
 });
 const command = [path.resolve(values.checkout, 'bin/quorate.ts'), 'serve'];
-const folder = path.join(import.meta.dirname, 'harm/cases');
+const folder = path.join(import.meta.dirname, values.recovery ? 'harm/recovery' : 'harm/cases');
 const known = readdirSync(folder).map((file) => path.basename(file, '.ts'));
 
 const prove = async (name: string): Promise<void> => {
@@ -44,7 +50,10 @@ const prove = async (name: string): Promise<void> => {
 const unknown = positionals.filter((name) => !known.includes(name));
 if (unknown.length > 0)
   throw new Error(`there is no case ${unknown.join(', ')}; choose from ${known.join(', ')}`);
+if (!/^[1-9]\d*$/.test(values.times)) throw new Error('--times takes a number from 1');
 enterNamespace(true);
 if (!isInNamespace()) throw new Error('it needs root, for network namespaces');
+execFileSync('ip', ['link', 'set', 'lo', 'up']);
 console.log('| case | what | seen | right |\n| - | - | - | - |');
-for (const name of positionals.length > 0 ? positionals : known) await prove(name);
+for (const name of positionals.length > 0 ? positionals : known)
+  for (let run = 0; run < Number(values.times); run += 1) await prove(name);

@@ -41,6 +41,7 @@ const PROOFS: Readonly<
   failover: { args: ['bench/failover.ts'] },
   failsafe: { args: ['bench/failsafe.ts'], isMarkdown: true },
   harm: { args: ['bench/harm.ts'], isMarkdown: true },
+  recovery: { args: ['bench/harm.ts', '--recovery'], isMarkdown: true },
   acknowledged: { args: ['bench/acknowledged.ts', '100'] },
   notifications: { args: ['bench/notifications.ts', '--built'], isMarkdown: true },
   alertmanager: { args: ['bench/alertmanager.ts', '--built'], isMarkdown: true },

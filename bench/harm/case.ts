@@ -9,7 +9,7 @@ export interface Stage {
   readonly report: (what: string, seen: string, isRight: boolean) => void;
 }
 
-/** A way in which a monitor can harm a real program, staged beside a client of that program. */
+/** A way in which a monitor can harm or misjudge a real program, staged beside a client of that program. */
 export interface HarmCase {
   /** Files that it needs, and where to get each. */
   readonly needs: Readonly<Record<string, string>>;

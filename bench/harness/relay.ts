@@ -2,14 +2,18 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { Socket } from 'node:net';
 
+import { eventually } from './wait.ts';
+
 /** Forwards one loopback port to another, so that connections can be cut without root. */
 export const startRelay = async (port: number, toPort: number) => {
   const open = new Map<Socket, string>();
   let blocked: string | null = null;
+  let swallowed: string | null = null;
   const server = createServer((client) => {
     client.on('error', () => undefined); // it closes
     client.once('data', (first) => {
       if (blocked !== null && first.includes(blocked)) return void client.destroy();
+      if (swallowed !== null && first.includes(swallowed)) return void (swallowed = null);
       const upstream = connect(toPort, '127.0.0.1').on('error', () => client.destroy());
       open.set(client, first.toString());
       client.once('close', () => open.delete(client) && upstream.destroy());
@@ -23,6 +27,11 @@ export const startRelay = async (port: number, toPort: number) => {
     block: (text: string): void => {
       blocked = text;
       for (const [socket, first] of open) if (first.includes(text)) socket.destroy();
+    },
+    /** Waits for one connection whose first bytes contain a text. It stays open, and is never answered. */
+    swallowNext: async (text: string): Promise<void> => {
+      swallowed = text;
+      await eventually(`a request with ${text}`, () => swallowed === null);
     },
     stop: (): void => void server.close(),
   };

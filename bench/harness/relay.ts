@@ -9,7 +9,8 @@ export const startRelay = async (port: number, toPort: number) => {
   const open = new Map<Socket, string>();
   let blocked: string | null = null;
   let swallowed: string | null = null;
-  const server = createServer((client) => {
+  // A client may end its side right after its request.
+  const server = createServer({ allowHalfOpen: true }, (client) => {
     client.on('error', () => undefined); // it closes
     client.once('data', (first) => {
       if (blocked !== null && first.includes(blocked)) return void client.destroy();

@@ -10,9 +10,10 @@ import { z } from 'zod';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 
-import { FAILING_ZONE, FAULTS, membersOf } from './clusters/fleet.ts';
+import { FAILING_ZONE, FAULTS, membersOf, WRITE_PATH } from './clusters/fleet.ts';
 import type { FleetSpec } from './clusters/fleet.ts';
 import { LARGE_REQUESTS, longestWaitBeside } from './clusters/waits.ts';
+import { noticesOf } from './conformance/notices.ts';
 import { freePort } from './harness/ports.ts';
 import { startProduct } from './harness/product.ts';
 import type { Product } from './harness/product.ts';
@@ -24,6 +25,7 @@ import { cpuByThread, median, memoryOf, shareOfCore } from './prometheus/peers.t
  * What it costs to judge many clusters.
  * - `node bench/clusters.ts raft|etcd [--clusters 200] [--against BUILT_CHECKOUT]`: CPU while all are calm.
  * - `node bench/clusters.ts zone [--clusters 1000] [--fault killed|frozen] [--against BUILT_CHECKOUT]`: a zone fails, compared with 20 clusters.
+ * - `node bench/clusters.ts writes [--clusters 1000] [--against BUILT_CHECKOUT]`: CPU and alerts while calm; then all writes hang.
  */
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -39,6 +41,7 @@ const SPAN_MS = 1000 * Number(values.seconds);
 /** New clusters are asked at the fast pace for 15 s. */
 const WARM_UP_MS = 20_000;
 const FEW = 20;
+const REPORTED_MS = 40_000;
 const ROOT = path.join(import.meta.dirname, '..');
 
 const startChild = async (
@@ -60,6 +63,7 @@ const monitor = async (
   const clusters = membersOf(spec).map((members, i) => ({
     name: `kv${i}`,
     system: spec.system,
+    ...(spec.hasWriteCheck && { write_check: { path: WRITE_PATH } }),
     members: members.map(({ node, host, zone }) => ({ node, zone, address: `${host}:${spec.port}` })),
   }));
   const product = await startProduct({
@@ -172,7 +176,7 @@ const loseZone = async (clusters: number, against?: string): Promise<number> => 
     `  paged after ${page.at - failedAt} ms; ${downs.length - wrong} of ${lost.size} down after ${lastMs} ms, ${wrong} falsely`,
   );
   console.log(
-    `  stalled for ${stalledInAll} s (${stalledBefore} s before the fault), MonitorDegraded: ${isDegraded}; the Overview takes ${(await overviewMs(product)).toFixed(0)} ms`,
+    `  stalled for ${stalledInAll} s (${stalledBefore} s before the fault), ${await longestDelay(product)}, MonitorDegraded: ${isDegraded}; the Overview takes ${(await overviewMs(product)).toFixed(0)} ms`,
   );
   for (const request of clusters > FEW ? LARGE_REQUESTS : [])
     console.log(
@@ -182,6 +186,52 @@ const loseZone = async (clusters: number, against?: string): Promise<number> => 
   return page.at - failedAt;
 };
 
+const longestDelay = async (product: Product): Promise<string> => {
+  const { data } = await product.get<{ data: { result: { value: [number, string] }[] } }>(
+    '/api/v1/query?query=max_over_time(quorate_monitor_delay_seconds[1h])',
+  );
+  return `Quorate was up to ${data.result[0]?.value[1]} s late`;
+};
+
+/** A cluster counts as reported when a receiver has its `WritesFailing`. */
+const hangWrites = async (clusters: number, against?: string): Promise<void> => {
+  await using running = new AsyncDisposableStack();
+  const spec = { system: 'raft', clusters, sizes: [3], port: await freePort(), hasWriteCheck: true } as const;
+  const servers = await startChild('servers.ts', spec, running);
+  const other = against === undefined ? null : await costOf('The other checkout', spec, against);
+  const receiver = running.adopt(await startReceiver(), (started) => started.stop());
+  const product = await monitor(spec, ROOT, running, {
+    route: { receiver: 'ops', group_by: ['alertname'], group_wait: '0s', group_interval: '2s' },
+    receivers: [{ name: 'ops', webhook_configs: [{ url: receiver.url }] }],
+  });
+  const own = await measure(`${clusters} clusters with write checks`, product.process);
+  if (other !== null) console.log(`  ratio ${(own / other).toFixed(2)}`);
+  const alerts = (): string =>
+    [...new Set(noticesOf(receiver.received).map(({ name }) => name))].join(', ') || 'none';
+  console.log(`  alerts since the start: ${alerts()}; ${await longestDelay(product)}`);
+  const wasQuiet = receiver.received.splice(0).length === 0;
+
+  const failedAt = Date.now();
+  servers.send('hanging-writes');
+  const reportedAfter = new Map<string | undefined, number>();
+  const areAllReported = (): boolean => {
+    for (const { at, body } of receiver.received)
+      for (const { labels, status } of body.alerts)
+        if (labels.alertname === 'WritesFailing' && status === 'firing' && !reportedAfter.has(labels.cluster))
+          reportedAfter.set(labels.cluster, at - failedAt);
+    return reportedAfter.size === clusters;
+  };
+  await measure('  with all writes hanging', product.process);
+  await eventually('all are reported', areAllReported, 2 * REPORTED_MS, 1000).catch(() => false);
+  const times = [...reportedAfter.values()];
+  const inTime = times.filter((ms) => ms <= REPORTED_MS).length;
+  console.log(
+    `  ${inTime} of ${clusters} reported within ${REPORTED_MS} ms; the first after ${times[0]} ms, ${times.length} after ${times.at(-1)} ms`,
+  );
+  console.log(`  alerts since the fault: ${alerts()}; ${await longestDelay(product)}`);
+  if (!wasQuiet || inTime < clusters || own > (other ?? Infinity)) process.exitCode = 1;
+};
+
 const [load = 'raft'] = positionals;
 if (load === 'zone') {
   const fewMs = await loseZone(FEW);
@@ -189,8 +239,9 @@ if (load === 'zone') {
   console.log(
     `The first notification takes ${(manyMs / fewMs).toFixed(1)} times as long as with ${FEW} clusters`,
   );
-} else if (load === 'raft' || load === 'etcd') await calm(load, Number(values.clusters ?? 200));
+} else if (load === 'writes') await hangWrites(Number(values.clusters ?? 1000), values.against);
+else if (load === 'raft' || load === 'etcd') await calm(load, Number(values.clusters ?? 200));
 else
   throw new Error(
-    'usage: clusters raft|etcd|zone [--clusters N] [--seconds N] [--fault NAME] [--against BUILT_CHECKOUT]',
+    'usage: clusters raft|etcd|zone|writes [--clusters N] [--seconds N] [--fault NAME] [--against BUILT_CHECKOUT]',
   );

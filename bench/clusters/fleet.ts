@@ -1,7 +1,8 @@
 const ZONES = ['a', 'b', 'c'];
 export const FAILING_ZONE = 'b';
 export const FAULTS = ['killed', 'frozen'] as const;
-export type Fault = (typeof FAULTS)[number];
+export type Fault = (typeof FAULTS)[number] | 'hanging-writes';
+export const WRITE_PATH = '/write';
 
 export interface FleetSpec {
   readonly system: 'raft' | 'etcd';
@@ -9,6 +10,7 @@ export interface FleetSpec {
   /** The numbers of members, which the clusters take in turns. */
   readonly sizes: readonly number[];
   readonly port: number;
+  readonly hasWriteCheck?: true;
 }
 
 export interface Member {

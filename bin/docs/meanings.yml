@@ -263,6 +263,7 @@ series:
   quorate_member_applied_index: Its applied position.
   quorate_member_applied_lag: How far that is behind the cluster, in entries or bytes.
   quorate_member_applied_lag_seconds: The same as a time.
+  quorate_monitor_delay_seconds: The longest time for which a check, verdict or alert has been waiting for the `monitor` itself, in whole seconds.
   quorate_monitor_isolated: 1 while the `monitor` has no network.
   quorate_monitor_stall_seconds_total: Time in which the `monitor` didn’t run when it should have.
   quorate_monitor_trouble: 1 for each thing that is wrong with Quorate, by `monitor`, `kind`, `subject` and `reason`.

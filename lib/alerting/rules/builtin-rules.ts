@@ -114,11 +114,11 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'MonitorDegraded',
     isClusterless: true,
-    expr: 'increase(quorate_monitor_stall_seconds_total[5m]) > 2',
+    expr: 'max_over_time(quorate_monitor_delay_seconds[5m]) >= 10',
     severity: 'warning',
     summary: 'Quorate is running slowly.',
     description:
-      'It paused for {{ humanizeDuration $value }} in the last 5 minutes, so failures may be detected late.',
+      'Checks, verdicts or alerts were up to {{ humanizeDuration $value }} late in the last 5 minutes.',
   },
   {
     name: 'HeartbeatFailing',

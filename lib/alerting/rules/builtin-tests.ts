@@ -395,22 +395,22 @@ export const TESTS: Readonly<Record<string, string>> = {
       - { alertname: MonitorIsolated, eval_time: 125s, exp_alerts: [] }
 `,
   MonitorDegraded: `
-  - name: a monitor that stood still says so itself
+  - name: a monitor that was late says so itself
     interval: 7s
     input_series:
-      - series: quorate_monitor_stall_seconds_total{thread="data"}
-        values: 0x20 5x20
-      - series: quorate_monitor_stall_seconds_total{thread="watch"}
-        values: 0x10 0.5x30
+      - series: quorate_monitor_delay_seconds{monitor="a"}
+        values: 0x20 12 0x20
+      - series: quorate_monitor_delay_seconds{monitor="b"}
+        values: 0x10 3x30
     alert_rule_test:
       - { alertname: MonitorDegraded, eval_time: 2m, exp_alerts: [] }
       - alertname: MonitorDegraded
         eval_time: 270s
         exp_alerts:
-          - exp_labels: { thread: data, severity: warning }
+          - exp_labels: { monitor: a, severity: warning }
             exp_annotations:
               summary: Quorate is running slowly.
-              description: It paused for 5.075s in the last 5 minutes, so failures may be detected late.
+              description: Checks, verdicts or alerts were up to 12s late in the last 5 minutes.
 `,
   HeartbeatFailing: `
   - name: one failed heartbeat doesn’t fire, three do

@@ -14,6 +14,7 @@ export const TICK_MS = 50;
 /** The thread that evaluates nodes, and the thread that receives pushed heartbeats. */
 const OWN = 'watch';
 const PUSHED_THROUGH = 'main';
+const ALERTING = 'data';
 const MIN_REPORTED_STALL_MS = 1000;
 const DEGRADED_MULTIPLIER = 3;
 const CORRELATED_SHARE = 0.3;
@@ -58,6 +59,7 @@ export const createSelfMonitoring = (output: Output) => {
   let idleAt = Number.NEGATIVE_INFINITY;
   let restUntil = Number.NEGATIVE_INFINITY;
   let settling: Settling | null = null;
+  let longestPauseMs = 0;
   let hasSkipped = false;
   let before: Readonly<Record<string, number>> = {};
 
@@ -68,8 +70,10 @@ export const createSelfMonitoring = (output: Output) => {
     }
   };
 
-  const emitStall = (kind: 'monitor.stall' | 'monitor.suspended', from: Ms, to: Ms, thread: string): void =>
+  const emitStall = (kind: 'monitor.stall' | 'monitor.suspended', from: Ms, to: Ms, thread: string): void => {
+    if (thread === OWN || thread === ALERTING) longestPauseMs = Math.max(longestPauseMs, to - from);
     output.emitMonitor(kind, 'warning', message(kind, { stallMs: Math.round(to - from), thread }));
+  };
 
   const emitDegraded = (): void => {
     const isDegraded = health.multiplier() >= DEGRADED_MULTIPLIER;
@@ -160,6 +164,15 @@ export const createSelfMonitoring = (output: Output) => {
     /** Whether recent problems of this monitor delay new verdicts based on silence. */
     holds: (at: Ms): boolean =>
       at < Math.max(restUntil, health.holdUntil()) || health.multiplier() >= DEGRADED_MULTIPLIER,
+    /** Whether the heartbeats of a node are stuck in another thread. */
+    isBlocked: (node: Pick<NodePlan, 'liveness'>, at: Ms): boolean =>
+      wayOf(node) === pushed && otherStalls.stalledSince(PUSHED_THROUGH, at) !== null,
+    /** The longest pause of probes or of alerts that has ended since the last call. */
+    takeLongestPause: (): Ms => {
+      const pauseMs = longestPauseMs;
+      longestPauseMs = 0;
+      return pauseMs;
+    },
     isResting: (at: Ms): boolean => at < restUntil,
     /** The stalls that have made member statements stale; null: there was none lately. */
     settling: (): Settling | null => settling,

@@ -1,9 +1,10 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import type { Instant } from '#lib/model/time.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { MonitoredNode } from '../nodes/monitored-node.ts';
 import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
+import { createDelays } from '../self/delays.ts';
 import type { MonitorReadout } from './series.ts';
 
 const SERIES_MS = 15_000;
@@ -17,21 +18,27 @@ const MIN_GROUPS = 10;
 const MAX_CALLS = 100;
 
 /** Writes the series of all nodes and groups every 15 seconds, even if nothing about them has changed. */
-export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output' | 'versions'>) => {
+export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output'>) => {
   const { failures, registry, health, isolation, derivedMetrics } = options;
+  const delayAt = createDelays(options);
   let wroteAt = -Infinity; // write the first series immediately: rules need them
   /** The nodes still to be written in this round. */
   let rest: MapIterator<[NodeId, MonitoredNode]> = new Map().entries();
   let restOfGroups: MapIterator<[string, Group]> = new Map().entries();
-  let wroteMonitor: MonitorReadout = { stallSeconds: 0, isIsolated: false };
+  let wroteMonitor: MonitorReadout = { stallSeconds: 0, delaySeconds: 0, isIsolated: false };
   return {
     /** The monitor's own series are also written as soon as they change. */
-    writeDue: (at: Instant): void => {
+    writeDue: (at: Instant, queuedMs: Ms = 0): void => {
       const isDue = at.mono - wroteAt >= SERIES_MS;
-      const readout = { stallSeconds: health.stallSeconds(), isIsolated: isolation.isIsolated() };
+      const readout = {
+        stallSeconds: health.stallSeconds(),
+        delaySeconds: Math.floor(delayAt(at.mono, queuedMs) / 1000),
+        isIsolated: isolation.isIsolated(),
+      };
       if (
         isDue ||
         readout.stallSeconds !== wroteMonitor.stallSeconds ||
+        readout.delaySeconds !== wroteMonitor.delaySeconds ||
         readout.isIsolated !== wroteMonitor.isIsolated
       ) {
         wroteMonitor = readout;

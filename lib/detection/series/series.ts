@@ -152,16 +152,18 @@ const leaderSeries = (status: ClusterStatus, cluster: Labels, out: SeriesOut): v
 
 export interface MonitorReadout {
   readonly stallSeconds: number;
+  readonly delaySeconds: number;
   readonly isIsolated: boolean;
 }
 
 /** Metrics of the monitor itself. The counter starts at 0, so that `increase` includes the first stall. */
 export const monitorSeries = (
   monitor: string,
-  { stallSeconds, isIsolated }: MonitorReadout,
+  { stallSeconds, delaySeconds, isIsolated }: MonitorReadout,
   out: SeriesOut,
 ): void => {
   out('quorate_monitor_stall_seconds_total', { monitor }, stallSeconds);
+  out('quorate_monitor_delay_seconds', { monitor }, delaySeconds);
   out('quorate_monitor_isolated', { monitor }, isIsolated ? 1 : 0);
 };
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { CLIENT_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
 import { planOf } from '../plan.ts';
@@ -77,4 +78,15 @@ test('once a reconnection has succeeded, the other members need not wait for the
   assert.equal(send(entries(500, 'status', { isClosed: true })), 500);
   turn(2000);
   assert.equal(send(entries(500, 'status', { isClosed: true })), 20);
+});
+
+test('a client read waits from the first time that it was due until it is sent', () => {
+  const { admission, send, turn } = start();
+  const reads = entries(70, CLIENT_ENDPOINT);
+  send(reads);
+  turn(5000);
+  send(reads.slice(60));
+  assert.equal(admission.queuedMs(6000), 6000);
+  turn(6000);
+  assert.equal(admission.queuedMs(6000), 0);
 });

@@ -19,10 +19,10 @@ const RECONNECTED_MS: Ms = 1000;
 
 /** Decides how many costly probes are sent in a turn, so that the usual ones stay on time on a slow machine. Times are monotonic. */
 export const createAdmission = () => {
-  /** The probes that wait, in the order in which they are sent. Confirmations come first, since they lead to alerts. */
-  const confirmations = new Set<Running>();
-  const reconnections = new Set<Running>();
-  const others = new Set<Running>();
+  /** The probes that wait and since when, in the order in which they are sent. Confirmations come first, since they lead to alerts. */
+  const confirmations = new Map<Running, Ms>();
+  const reconnections = new Map<Running, Ms>();
+  const others = new Map<Running, Ms>();
   const queues = [confirmations, reconnections, others];
   let share = 1;
   let turnedAt: Ms = Infinity;
@@ -30,7 +30,7 @@ export const createAdmission = () => {
   let first = 0;
   let costly = 0;
 
-  const queueOf = ({ isClosed, refusedAt, liveness, spec }: Running, isFresh: boolean): Set<Running> => {
+  const queueOf = ({ isClosed, refusedAt, liveness, spec }: Running, isFresh: boolean): Map<Running, Ms> => {
     if (refusedAt !== null) return isFresh && spec.endpoint === 'liveness' ? confirmations : others;
     return isClosed && liveness?.isClosed !== true ? reconnections : others;
   };
@@ -41,7 +41,7 @@ export const createAdmission = () => {
       share = at - turnedAt > LATE_TURN_MS ? Math.max(MIN_SHARE, share / 2) : Math.min(1, share + SHARE_STEP);
       [turnedAt, first, costly] = [at, 0, 0];
       for (const queue of queues)
-        for (const entry of queue) {
+        for (const entry of queue.keys()) {
           if (costly >= share * MAX_COSTLY) return;
           queue.delete(entry);
           yield entry;
@@ -61,13 +61,16 @@ export const createAdmission = () => {
         endpoint === CLIENT_ENDPOINT || (turn !== undefined && (isExtra || isFresh || isProbablyDead));
       if (isCostly && costly >= share * MAX_COSTLY) {
         entry.freshNext ||= isFresh;
-        queueOf(entry, isFresh).add(entry);
+        const queue = queueOf(entry, isFresh);
+        if (!queue.has(entry)) queue.set(entry, turnedAt);
         return false;
       }
       if (isCostly) costly += 1;
       for (const queue of queues) if (queue.size > 0) queue.delete(entry);
       return true;
     },
+    /** For how long the oldest probe has waited. */
+    queuedMs: (at: Ms): Ms => Math.max(0, ...queues.map((queue) => at - (queue.values().next().value ?? at))),
     /** A probe has succeeded after its connection was closed. */
     noteReconnected: (at: Ms): void => {
       reconnectedAt = at;

@@ -155,12 +155,12 @@ groups:
           summary: Quorate has lost its network.
           description: No target and no canary answers monitor {{ $labels.monitor }}. Until one does, the states shown are the last known ones.
       - alert: MonitorDegraded
-        expr: increase(quorate_monitor_stall_seconds_total[5m]) > 2
+        expr: max_over_time(quorate_monitor_delay_seconds[5m]) >= 10
         labels:
           severity: warning
         annotations:
           summary: Quorate is running slowly.
-          description: It paused for {{ humanizeDuration $value }} in the last 5 minutes, so failures may be detected late.
+          description: Checks, verdicts or alerts were up to {{ humanizeDuration $value }} late in the last 5 minutes.
       - alert: HeartbeatFailing
         expr: quorate_heartbeat_success == 0
         for: 2m

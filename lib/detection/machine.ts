@@ -38,6 +38,8 @@ export type Input =
       readonly wasIdle?: boolean;
       /** Whether the first probes of some endpoints are postponed, so that their nodes can't be heard yet. */
       readonly isBehind?: boolean;
+      /** For how long the oldest probe has waited because too many are due. */
+      readonly queuedMs?: Ms;
       /** Whether it evaluates only the first of the clusters that are due, and leaves the others to `spare-time`. */
       readonly isSliced?: boolean;
     }

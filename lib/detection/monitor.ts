@@ -173,7 +173,7 @@ export const createMonitor = ({
     clusterEvaluator.begin(at, isFull, isBehind);
     do evaluateCluster(at);
     while (!isSliced && clusterEvaluator.hasNext());
-    periodicSeries.writeDue(at);
+    periodicSeries.writeDue(at, input.queuedMs);
     pools.advance(at, groups);
   };
 

@@ -253,7 +253,11 @@ export const createWatch = (
     // No response is read while probes are sent. Judged afterwards, the nodes just probed would look late.
     const [began, loopCounters] = [now(), isObserver ? {} : countsOf(options.loopCounters)];
     if (!wasIdle) probes.turn();
-    step({ kind: 'tick', wasIdle, isBehind: probes.isBehind(), isSliced: true, loopCounters }, began);
+    const queuedMs = probes.queuedMs(began.mono);
+    step(
+      { kind: 'tick', wasIdle, isBehind: probes.isBehind(), queuedMs, isSliced: true, loopCounters },
+      began,
+    );
     startup.planWhenReady();
     observers.review(began.mono);
     inSlices([evaluateCluster, diagnose], began.mono + TICK_MS);

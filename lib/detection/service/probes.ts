@@ -28,6 +28,8 @@ export interface Probes {
   readonly counters: Readonly<ProbeCounters>;
   /** Whether some endpoints still wait for their first probe, because thousands were added at once, or for an open file. */
   isBehind(): boolean;
+  /** For how long the oldest probe has waited because too many are due. */
+  queuedMs(at: Ms): Ms;
   /** Handles every timer that is due; of many, the later ones through `afterReads`. */
   turn(): void;
   close(): void;
@@ -169,6 +171,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
 
   return {
     counters,
+    queuedMs: admission.queuedMs,
     sync: (specs) => {
       const wanted = new Map(specs.map((spec) => [spec.key, spec]));
       for (const [key, entry] of running) {

@@ -32,19 +32,25 @@ export const playStarved = (past: Past | null = null) => {
     peersHear: null as boolean | null,
     leader: 'n1' as string | null,
     isMainBlocked: false,
+    isDataBlocked: false,
+    isSliced: false,
+    queuedMs: 0,
   };
   const events: NewEvent[] = [];
   const series = new Map<string, number>();
+  const delays: number[] = [];
   const probes = new Map<string, { readonly spec: ProbeSpec; dueAt: Ms; flight: ProbeAnswer | null }>();
   let now = past?.lastAliveAt ?? 0;
-  let [pushedAt, main] = [-Infinity, 0];
+  let [pushedAt, main, data] = [-Infinity, 0, 0];
 
   const step = (input: Input): void => {
     const effects = monitor.step(input, { wall: now, mono: now });
     assert.deepEqual(effects.failures, []);
     events.push(...effects.events);
-    for (const { labels, value } of effects.series.flatMap(({ values }) => values))
+    for (const { labels, value } of effects.series.flatMap(({ values }) => values)) {
+      if (labels.__name__ === 'quorate_monitor_delay_seconds') delays.push(value);
       series.set([labels.__name__, labels.node ?? labels.cluster, labels.state].join(' ').trim(), value);
+    }
     for (const spec of effects.probes ?? [])
       if (!probes.has(spec.key)) probes.set(spec.key, { spec, dueAt: now, flight: null });
     for (const { key, afterMs } of effects.requests) {
@@ -80,7 +86,9 @@ export const playStarved = (past: Past | null = null) => {
   const run = (ms: Ms): void => {
     for (const end = now + ms; now < end; now += STEP_MS) {
       if (!world.isMainBlocked) main = now;
-      if (now % TICK_MS === 0) step({ kind: 'tick', loopCounters: { main, data: now } });
+      if (!world.isDataBlocked) data = now;
+      const { isSliced, queuedMs } = world;
+      if (now % TICK_MS === 0) step({ kind: 'tick', loopCounters: { main, data }, isSliced, queuedMs });
       for (const [key, probe] of probes) {
         const { flight, spec } = probe;
         if (flight !== null && flight.at <= now) {
@@ -94,14 +102,19 @@ export const playStarved = (past: Past | null = null) => {
       push();
     }
   };
-  const loaded = loadConfig(CONFIG, 'q.yml');
-  assert.ok(loaded.ok, JSON.stringify(loaded));
+  const configure = (text: string): void => {
+    const loaded = loadConfig(text, 'q.yml');
+    assert.ok(loaded.ok, JSON.stringify(loaded));
+    step({ kind: 'configured', config: loaded.config, discovered: new Map() });
+  };
   step({ kind: 'restored', past });
-  step({ kind: 'configured', config: loaded.config, discovered: new Map() });
+  configure(CONFIG);
   const { projection, learned } = monitor.state;
   return {
     world,
     series,
+    delays,
+    configure,
     state: monitor.state,
     now: () => now,
     run,

@@ -27,7 +27,7 @@ import { basisOf } from './view/clients/basis.ts';
 import type { Basis } from './view/clients/basis.ts';
 import { createClientChecks, resultOf } from './view/clients/client-checks.ts';
 import type { ClientChecks, ClientEvidence } from './view/clients/client-checks.ts';
-import { isExplained } from './view/clients/explained.ts';
+import { isExplained, reportsTrouble } from './view/clients/explained.ts';
 import type { ClusterPlan } from './view/cluster-plan.ts';
 import type { Headings } from './view/headings.ts';
 import { POLICIES } from './view/leader/leadership-policy.ts';
@@ -113,6 +113,7 @@ export interface Group {
   isReady(at: Ms): boolean;
   /**
    * @param findStoppable is called once `status` has the new verdict
+   * @param isReadProven whether the read check has ever worked at a member
    * @returns the events since the last evaluation; empty if nothing changed
    */
   evaluate(
@@ -120,6 +121,7 @@ export interface Group {
     liveness: (node: NodeId) => NodeLiveness,
     dependencies?: Dependencies,
     findStoppable?: () => readonly NodeId[],
+    isReadProven?: (node: NodeId) => boolean,
   ): EventDraft[];
   status(): ClusterStatus | null;
   /** A page of its replication groups; null: it has none. */
@@ -340,12 +342,17 @@ export const createGroup = (
     peersMiss: view.peersMiss,
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
-    evaluate: ({ mono, wall }, liveness, dependencies, findStoppable) => {
+    evaluate: ({ mono, wall }, liveness, dependencies, findStoppable, isReadProven) => {
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
         clientChecks.excuseWrites(mono);
-      clients = clientChecks.evidence(ids, (...failure) => isExplained(seen, ...failure), mono);
+      clients = clientChecks.evidence(
+        ids,
+        (...failure) => isExplained(seen, ...failure),
+        mono,
+        (node) => isReadProven?.(node) !== false || reportsTrouble(seen, view.known, node),
+      );
       const standby = mayBeStandby ? standbyOf(ids, view.known, [...seen.outlook.statedBy.keys()]) : null;
       if (isPrimary !== null || standby !== null || haveTold(ids, view.known, liveness, mono - madeAt))
         isPrimary = standby === null;

@@ -132,6 +132,8 @@ export interface Effects {
     /** The ids of members that an operator has given up. */
     readonly dropped?: readonly string[];
   }[];
+  /** `MonitorState.learned` has something new that must outlast a crash. Absent: false. */
+  readonly hasLearned?: true;
   /** Heartbeats of this step that were rejected. */
   readonly rejected: readonly Rejected[];
   /** Exceptions in the processing of single items; the other items were processed. */

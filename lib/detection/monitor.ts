@@ -7,6 +7,7 @@ import type { Instant } from '#lib/model/time.ts';
 
 import { createClusterEvaluator } from './clusters/cluster-evaluator.ts';
 import { createMemberReports } from './clusters/member-reports.ts';
+import { createProvenReads } from './clusters/proven-reads.ts';
 import { createReadTimes } from './clusters/read-times.ts';
 import { createSchedule } from './clusters/schedule.ts';
 import { createSeriesClusters } from './from-series/clusters.ts';
@@ -105,11 +106,13 @@ export const createMonitor = ({
   const schedule = createSchedule(registry.changed);
   const memberReports = createMemberReports(output, registry, schedule, planning.outdate);
   let maintained: ReadonlySet<NodeId> = new Set();
+  const provenReads = createProvenReads(groups);
   const clusterEvaluator = createClusterEvaluator(
     parts,
     schedule,
     memberReports,
     (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
+    provenReads.has,
   );
   const readTimes = createReadTimes(groups);
   const periodicSeries = createPeriodicSeries(parts);
@@ -134,6 +137,7 @@ export const createMonitor = ({
     memberReports.keep(probes);
     readTimes.keep(probes);
     for (const { memory } of groups.values()) memory.gaps.keep(probes, nodes);
+    provenReads.prune();
     isolation.follow(plan);
     locator.outdate();
     for (const { id, heartbeat } of pushes.admit(planned)) nodeEvaluator.pushed(id, heartbeat, at);
@@ -181,6 +185,7 @@ export const createMonitor = ({
     emitStart(output, past, boot);
     const isolatedSince = past?.projection.monitor.isolatedSince ?? null;
     if (isolatedSince !== null) isolation.restore(isolatedSince, at);
+    if (past !== null) provenReads.restore(past);
     fromSeries.restore(past?.pools ?? {});
     witnesses.restore(past?.pools ?? {});
     pools.restore(past?.pools ?? {});
@@ -189,6 +194,7 @@ export const createMonitor = ({
 
   const recall = (past: Past, at: Instant): void => {
     registry.recall(projectionFromJson(past.projection));
+    provenReads.restore(past);
     fromSeries.restore(past.pools);
     pushes.restore(past.pools, at.mono);
     planning.outdate();
@@ -217,6 +223,7 @@ export const createMonitor = ({
     if (spec.endpoint === 'liveness' && (answer.expiries !== undefined || answer.outcome === 'ok'))
       entry.expiries = answer.expiries;
     readTimes.take(spec, answer);
+    if (provenReads.take(spec, answer)) output.effects().hasLearned = true;
     memberReports.take(entry, spec, answer);
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);
   };
@@ -327,7 +334,13 @@ export const createMonitor = ({
       snapshotInstant: output.snapshotInstant,
       stallSeconds: health.stallSeconds,
       evaluations: nodeEvaluator.count,
-      learned: () => ({ ...pools.save(), ...pushes.save(), ...fromSeries.save(), ...witnesses.save() }),
+      learned: () => ({
+        ...pools.save(),
+        ...pushes.save(),
+        ...fromSeries.save(),
+        ...witnesses.save(),
+        ...provenReads.save(),
+      }),
     },
   };
   return monitor;

@@ -19,6 +19,7 @@ interface Draft extends Effects {
   readonly requests: ProbeRequest[];
   probes: readonly ProbeSpec[] | null;
   readonly listed: Effects['listed'][number][];
+  hasLearned?: true;
   rejected: readonly Rejected[];
   readonly failures: Failure[];
 }

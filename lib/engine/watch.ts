@@ -170,6 +170,7 @@ export const createWatch = (
       taskFailed(task, cause, RARE_TASK);
     }
     if (!isObserver) outbox.add(effects.events, effects.series);
+    if (effects.hasLearned === true) saving.soon();
     if (effects.probes !== null) {
       probes.sync(effects.probes);
       followJobNodes(monitor.state);

@@ -383,7 +383,8 @@ test('a slowed read holds until it is due, and only a member that goes down is r
 });
 
 test('a slowed read that fails is repeated until the outage ends', () => {
-  const moments = play({ readCheck: HOURLY, read: (_member, tMs) => (tMs < 60_000 ? FAILED : {}) }, 80_000);
+  const failed = { ...FAILED, error: 'etcdserver: request timed out' };
+  const moments = play({ readCheck: HOURLY, read: (_member, tMs) => (tMs < 60_000 ? failed : {}) }, 80_000);
   assert.deepEqual(levelsIn(between(moments, 10_000, 60_000)), ['lost']);
   assert.equal(moments.at(-1)?.cluster.status.level, 'healthy');
 });

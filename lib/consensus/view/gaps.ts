@@ -7,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Adapter } from '../readings/adapter.ts';
 import { continued } from './blind-spots.ts';
 import type { Failing } from './blind-spots.ts';
+import { isUnanswered } from './clients/client-checks.ts';
 import { hasLogin } from './refused-logins.ts';
 
 /** A request to a member that has told us nothing for long. */
@@ -25,7 +26,7 @@ const NOT_SENT = 'not sent, because another request is still unanswered';
 export const requestName = ({ target, endpoint }: ProbeSpec): string =>
   target.kind === 'http' ? new URL(target.url).pathname : endpoint;
 
-/** Follows the requests that have worked, and now fail or aren't sent. */
+/** Follows the requests that have worked, and now fail or aren't sent, and the reads that never get an answer. */
 export const createGaps = (adapter: Adapter | null) => {
   const { endpoints = {}, wrongRoleText } = adapter ?? {};
   const all = new Map<string, { spec: ProbeSpec; hasWorked: boolean; failing: Failing | null }>();
@@ -47,7 +48,7 @@ export const createGaps = (adapter: Adapter | null) => {
     take,
     /** A write check that was sent has findings of its own. */
     takeCheck: (spec: ProbeSpec, result: ClientResult, at: Ms): void =>
-      take(spec, spec.endpoint === WRITE_ENDPOINT ? null : (result.error ?? null), at),
+      take(spec, spec.endpoint === WRITE_ENDPOINT ? null : (result.error ?? null), at, isUnanswered(result)),
     takeUnsent: (spec: ProbeSpec, at: Ms): void => take(spec, NOT_SENT, at, spec.target.kind === 'client'),
     /** Follows a new plan. A probe may leave it for a moment, so a member's successes are kept. */
     keep: (probes: ReadonlyMap<string, ProbeSpec>, nodes: ReadonlyMap<NodeId, unknown>): void => {

@@ -33,6 +33,7 @@ export const createClusterEvaluator = (
   schedule: Schedule<Group>,
   reports: Pick<MemberReports, 'catchUp'>,
   stoppableIn: (group: Group, at: Ms) => readonly NodeId[] = () => [],
+  isReadProven: (cluster: string, node: NodeId) => boolean = () => true,
 ) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
@@ -114,7 +115,13 @@ export const createClusterEvaluator = (
     const dependencies =
       dependsOn && new Map(dependsOn.map((id) => [id, registry.groups.get(id)?.status() ?? null]));
     deafness.excuse(group);
-    const drafts = group.evaluate(at, liveness, dependencies, () => stoppableIn(group, at.mono));
+    const drafts = group.evaluate(
+      at,
+      liveness,
+      dependencies,
+      () => stoppableIn(group, at.mono),
+      (node) => isReadProven(group.plan.id, node),
+    );
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
     follow(group);

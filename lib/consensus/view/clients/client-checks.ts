@@ -58,6 +58,14 @@ export const resultOf = ({ body, isRepeated, error }: ProbeAnswer): ClientResult
   }
 };
 
+/** Whether a request has worked. A plain connection that stands in for a denied read hasn't. */
+export const hasSucceeded = ({ kind }: ProbeSpec['target'], answer: ProbeAnswer): boolean =>
+  answer.outcome === 'ok' && (kind !== 'client' || resultOf(answer)?.error === undefined);
+
+/** Whether a server took the connection and then said nothing, as opposed to an error of its own. */
+export const isUnanswered = ({ outcome, error = '' }: ClientResult): boolean =>
+  outcome === 'failed' && error.endsWith('no answer in time');
+
 /** What a client would get, by a member's own word; null: the reading doesn't say. */
 const healthIn = ({ isServing, turnsAway }: Reading['fields']): ClientResult | null => {
   if (typeof turnsAway === 'string')
@@ -122,11 +130,15 @@ export const createClientChecks = (
     },
     /** A lost quorum explains why writes fail, so they must fail anew once it is back. */
     excuseWrites: (now: Ms): void => writes.excuse(now),
-    /** @param explains whether something that is known already explains this failure of a member */
+    /**
+     * @param explains whether something that is known already explains this failure of a member
+     * @param countsSilence whether a read that gets no answer shows a fault of this member, and not of the check
+     */
     evidence: (
       nodes: readonly NodeId[],
       explains: (node: NodeId, last: Checked, isOwnWord: boolean) => boolean,
       now: Ms,
+      countsSilence: (node: NodeId) => boolean = () => true,
     ): ClientEvidence => {
       const members = new Map<NodeId, Checked>();
       const failing = new Map<NodeId, Checked>();
@@ -141,7 +153,8 @@ export const createClientChecks = (
           const failure = log?.failure(now) ?? null;
           // A read that has succeeded since outranks the member's word.
           const isRefuted = own?.outcome === 'ok' && own.did === 'read' && own.sentAt > (failure?.at ?? 0);
-          if (failure !== null && !isRefuted) failing.set(node, failure);
+          if (failure === null || isRefuted) continue;
+          if (!isUnanswered(failure) || countsSilence(node)) failing.set(node, failure);
         }
       }
       const last = writes.last(now);

@@ -1,3 +1,4 @@
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import type { ClusterSnapshot } from '../view.ts';
@@ -23,3 +24,14 @@ export const isExplained = (
     (isOwnWord && writes.refusal !== null)
   );
 };
+
+/** Whether a member or its leader reports something that would keep a read waiting. */
+export const reportsTrouble = (
+  { stalled, leader }: ClusterSnapshot,
+  known: (node: NodeId) => Fields,
+  node: NodeId,
+): boolean =>
+  stalled ||
+  [known(node), known(leader.node ?? node)].some(
+    ({ isServing, storageError }) => isServing === false || typeof storageError === 'string',
+  );

@@ -5,7 +5,7 @@ import { isInNamespace } from './namespace.ts';
 import type { Product } from './product.ts';
 
 /**
- * Drops the packets of the connections that Quorate has open to some hosts, as a firewall does that has lost its state. Neither
+ * Drops the packets of the connections that Quorate has open to some addresses, as a firewall does that has lost its state. Neither
  * end is told, and new connections work.
  * @returns how many there were, and a function that lets their packets through again
  */
@@ -19,7 +19,9 @@ export const forgetConnections = (
     .filter((line) => products.some(({ process }) => line.includes(`pid=${process.pid},`)))
     .flatMap((line) => {
       const [, ownPort, host, port] = /:(\d+)\s+([\d.]+):(\d+)/.exec(line) ?? [];
-      return hosts.some(({ address }) => address === host) ? `${ownPort} . ${host} . ${port}` : [];
+      return hosts.some(({ address }) => address === host || address === `${host}:${port}`)
+        ? `${ownPort} . ${host} . ${port}`
+        : [];
     });
   if (connections.length === 0) return { count: 0, repair: () => undefined };
   const chain = (hook: string, match: string): string =>

@@ -9,6 +9,7 @@ export const startRelay = async (port: number, toPort: number) => {
   const open = new Map<Socket, string>();
   let blocked: string | null = null;
   let swallowed: string | null = null;
+  let awaited: { readonly text: string; readonly work: () => void } | null = null;
   // A client may end its side right after its request.
   const server = createServer({ allowHalfOpen: true }, (client) => {
     client.on('error', () => undefined); // it closes
@@ -19,6 +20,11 @@ export const startRelay = async (port: number, toPort: number) => {
       open.set(client, first.toString());
       client.once('close', () => open.delete(client) && upstream.destroy());
       upstream.write(first);
+      client.on('data', (request) => {
+        if (awaited === null || !request.includes(awaited.text)) return;
+        awaited.work();
+        awaited = null;
+      });
       client.pipe(upstream).pipe(client);
     });
   });
@@ -33,6 +39,11 @@ export const startRelay = async (port: number, toPort: number) => {
     swallowNext: async (text: string): Promise<void> => {
       swallowed = text;
       await eventually(`a request with ${text}`, () => swallowed === null);
+    },
+    /** Waits until a connection is reused for a request with a text, and does some work before forwarding it. */
+    beforeNext: async (text: string, work: () => void): Promise<void> => {
+      awaited = { text, work };
+      await eventually(`a request with ${text}`, () => awaited === null);
     },
     stop: (): void => void server.close(),
   };

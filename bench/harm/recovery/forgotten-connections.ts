@@ -1,32 +1,44 @@
+import { ETCD } from '../../harness/etcd-command.ts';
+import { startEtcd } from '../../harness/etcd.ts';
 import { forgetConnections } from '../../harness/forget-connections.ts';
 import { NFT } from '../../harness/hosts.ts';
-import { eventually } from '../../harness/wait.ts';
-import { startCluster } from '../../real/cluster.ts';
+import { freePort } from '../../harness/ports.ts';
+import { startRelay } from '../../harness/relay.ts';
 import { run } from '../../real/secured-system.ts';
-import { system } from '../../systems/etcd.ts';
 import type { HarmCase } from '../case.ts';
 import { watchCluster } from '../watch-cluster.ts';
 
 const ETCDCTL = '/usr/bin/etcdctl';
 /** Long enough for the rarest request to meet its dead connection. */
-const SECONDS = 40;
+const SECONDS = 35;
 
-/** A firewall between Quorate and etcd restarts, and drops the packets of the connections that were open. */
+/**
+ * A firewall between Quorate and etcd restarts, and drops the packets of the connections that were open. The relays only find
+ * the worst moment: during a heartbeat, which would otherwise get a new connection once the status is late.
+ */
 export const harm: HarmCase = {
-  needs: { ...system.needs, [ETCDCTL]: 'etcd-client', [NFT]: 'nftables' },
-  version: system.version,
+  needs: { [ETCD]: 'etcd-server', [ETCDCTL]: 'etcd-client', [NFT]: 'nftables' },
+  version: [ETCD, '--version'],
   run: async (stage) => {
-    const { members } = stage.cleanup.adopt(await startCluster(system), (started) => started.stop());
-    const write = () => run([ETCDCTL, `--endpoints=${members[0]?.address}:2379`, 'put', 'orders', '1']);
-    await eventually('etcd runs', write);
-    const watched = await watchCluster(stage, {
-      system: 'etcd',
-      ...system.cluster(members),
-      write_check: {},
+    const { cleanup, report } = stage;
+    const etcd = cleanup.adopt(await startEtcd(), (started) => started.stop());
+    const relayed = await Promise.all(
+      etcd.members.map(async ({ name, address }) => {
+        const port = await freePort();
+        const relay = await startRelay(port, Number(address.split(':')[1]));
+        cleanup.defer(relay.stop);
+        return { relay, member: { node: name, address: `127.0.0.1:${port}` } };
+      }),
+    );
+    const members = relayed.map(({ member }) => member);
+    const watched = await watchCluster(stage, { system: 'etcd', members, write_check: {} });
+    await relayed[0]?.relay.beforeNext('GET /version', () => {
+      const { count, repair } = forgetConnections([watched.product], members);
+      cleanup.defer(repair);
+      report('forgotten connections', String(count), count >= members.length);
     });
-    const { count, repair } = forgetConnections([watched.product], members);
-    stage.cleanup.defer(repair);
-    stage.report('forgotten connections', String(count), count >= members.length);
-    await watched.expectNoPage(SECONDS, write);
+    await watched.expectNoPage(SECONDS, () =>
+      run([ETCDCTL, `--endpoints=${etcd.members[0]?.address}`, 'put', 'orders', '1']),
+    );
   },
 };

@@ -16,6 +16,8 @@ export interface MemberMetrics {
 
 export interface MemberMetricsLog {
   take(reading: Reading): void;
+  /** Forgets all other members. */
+  keep(nodes: readonly NodeId[]): void;
   /** Of all members that were read lately. What can't be read any more is left out, so that no rule holds because of it. */
   all(now: Ms): readonly MemberMetrics[];
 }
@@ -51,6 +53,9 @@ export const createMemberMetrics = (currentMs: (endpoint: string) => Ms): Member
       const { node, endpoint, error } = reading;
       if (error === null)
         members.set(node, (members.get(node) ?? new Map<string, Reading>()).set(endpoint, reading));
+    },
+    keep: (nodes) => {
+      for (const node of members.keys()) if (!nodes.includes(node)) members.delete(node);
     },
     all: (now) =>
       [...members].map(([node, readings]) => {

@@ -120,6 +120,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       derivedMetrics.endGroup(id);
       versions.remove(`c:${id}`);
     }
+    pools.keep(new Set([...plan.clusters.keys(), ...plan.nodes.values().map(({ pool }) => pool)]));
   };
 
   const watch = (node: NodePlan, by: DetectionConfig, isStale: boolean, at: Instant): void => {

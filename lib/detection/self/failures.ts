@@ -13,6 +13,7 @@ const REPORT_EVERY_MS: Ms = 3_600_000;
  * @param monitor the monitor's name
  */
 export const createFailures = (monitor: string, output: Output, nodes: NodeRegistry['nodes']) => {
+  /** Oldest first. */
   const reportedAt = new Map<string, Ms>();
   return {
     /** Reports an item's first failure, then at most one an hour. */
@@ -20,6 +21,10 @@ export const createFailures = (monitor: string, output: Output, nodes: NodeRegis
       const { cluster, node, cause } = failure;
       const key = `${cluster}/${node}`;
       if (at.mono - (reportedAt.get(key) ?? -Infinity) < REPORT_EVERY_MS) return;
+      for (const [other, last] of reportedAt) {
+        if (at.mono - last < REPORT_EVERY_MS) break;
+        reportedAt.delete(other);
+      }
       reportedAt.set(key, at.mono);
       output.effects().failures.push(failure);
       const error = messageOf(cause);

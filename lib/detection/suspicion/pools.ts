@@ -6,6 +6,8 @@ import type { LatenessPool } from './lateness-pool.ts';
 
 const DECAY_MS = 3_600_000;
 const ADVANCE_MS = 5000;
+/** A job that was removed by mistake shouldn't have to learn again for weeks. */
+const MAX_REMOVED = 20;
 
 /** What the heartbeats of one cluster or job have shown. */
 export interface Pool {
@@ -18,6 +20,8 @@ export interface Pool {
 /** The pools of all clusters and jobs. They outlive the nodes and our restarts. */
 export const createPools = () => {
   const pools = new Map<string, Pool>();
+  /** Oldest first. */
+  let removed = new Set<string>();
   let restored: ReadonlyMap<string, string> = new Map();
   let decayedAt: Ms | null = null;
   let advancedAt: Ms | null = null;
@@ -35,6 +39,12 @@ export const createPools = () => {
       };
       pools.set(name, pool);
       return pool;
+    },
+    /** Frees the pools of all other clusters and jobs, except for the few that were removed last. */
+    keep: (names: ReadonlySet<string>): void => {
+      const unused = [...removed.union(pools).difference(names)];
+      removed = new Set(unused.splice(-MAX_REMOVED));
+      for (const name of unused) pools.delete(name);
     },
     /** Counts the time for which each job was monitored, and lets old heartbeats count less. Call it often. */
     advance: ({ mono, wall }: Instant, monitored: Pick<ReadonlySet<string>, 'has'>): void => {

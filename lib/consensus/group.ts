@@ -266,6 +266,7 @@ export const createGroup = (
     createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt, plan.readIntervalMs);
   const ids = plan.members.map(({ node }) => node);
   clientChecks.keep(ids);
+  metrics.keep(ids);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const logins = createRefusedLogins(adapter, view.known);

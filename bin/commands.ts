@@ -71,9 +71,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   doctor: {
     usage: {
-      '': 'Check configuration, disk, limits, targets, clock and receivers, without notifying anybody. The exit code is 1 if a check fails.',
+      '': 'Check configuration, disk, limits, targets, clock and receivers, without notifying anybody. With `--url`, also list the requests that are held back there. The exit code is 1 if a check fails.',
     },
-    options: SERVER_OPTIONS,
+    options: [...SERVER_OPTIONS, 'url'],
     run: async (_args, options) => (await import('./doctor.ts')).doctor(options),
   },
   'check-config': {

@@ -9,6 +9,7 @@ import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 
 import { unknown } from './doctor/result.ts';
 import type { CheckResult } from './doctor/result.ts';
+import { checkHeld } from './doctor/held.ts';
 import { checkClock, checkDisk, checkLimits } from './doctor/machine.ts';
 import { checkReceivers, checkTargets } from './doctor/network.ts';
 import { checkSettings, checkWebConfig } from './doctor/settings.ts';
@@ -91,6 +92,7 @@ async function* checkAll(options: Options): AsyncGenerator<Section> {
       'Limits, targets, clock and receivers',
       [unknown('not checked', 'correct the configuration first')],
     ];
+  yield ['Held requests', await checkHeld(options.url)];
 }
 
 const print = ([title, findings]: Section): void => {

@@ -23,6 +23,7 @@ const KINDS: Readonly<Record<string, MessageCode>> = {
   watchdogs: 'audit.watchdog',
   targets: 'audit.target',
   nodes: 'audit.node',
+  'check-now': 'audit.check-now',
   maintenance: 'audit.maintenance',
   dashboards: 'audit.dashboard',
   embeds: 'audit.snippet',

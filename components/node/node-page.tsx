@@ -34,6 +34,7 @@ import { spanOrUnknown } from '#lib/view/format/time.ts';
 import { Availability } from './availability.tsx';
 import { Conditions } from './conditions.tsx';
 import { Detection } from './detection.tsx';
+import { HeldRequests } from './held-requests.tsx';
 import { KeyCharts } from './key-charts.tsx';
 import { OwnAlerts } from './own-alerts.tsx';
 
@@ -174,6 +175,7 @@ const Page = ({ node }: { node: NodeDto }) => {
         {shownState(node) === 'suspect' && <Countdown node={node} />}
       </div>
       <Facts node={node} check={check} />
+      <HeldRequests node={node} />
       <Availability of={whole} state={shownState(node)} />
       <OwnAlerts of={whole} />
       {!isWell && <Detection node={node} startsOpen />}

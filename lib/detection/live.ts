@@ -2,6 +2,7 @@ import type { GroupNumbers } from '#lib/consensus/group.ts';
 import type { ClusterStatus, MonitorStatus, NodeStatus } from '#lib/events/projection.ts';
 import type { ClusterId, Membership, NodeId, ProbeOutcome, Role } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
+import type { Hold } from '#lib/model/targets/hold.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -75,8 +76,17 @@ export const recordOf = ({ at, outcome, rttMs, error, accepted }: ProbeAnswer): 
   accepted,
 });
 
+/** Why a request isn't sent, since when, and until when at the latest. Wall clock. */
+export interface Wait {
+  readonly reason: Hold['reason'];
+  readonly since: Ms;
+  readonly until: Ms;
+}
+
 /** What the node page shows besides the node's status. */
 export interface NodeDetail {
+  /** Absent for the past. */
+  readonly heldRequests?: readonly (Wait & { readonly request: string })[];
   /** All who probe it. Absent: only this monitor. */
   readonly observers?: readonly Hearing[];
   readonly at: Ms;
@@ -109,4 +119,6 @@ export interface HeartbeatTarget {
   readonly url: string;
   readonly intervalMs: Ms;
   readonly last: ProbeRecord | null;
+  /** Absent: its request isn't held back. */
+  readonly held?: Wait | undefined;
 }

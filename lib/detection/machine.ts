@@ -64,7 +64,12 @@ export type Input =
   /** What stored series say about clusters. */
   | { readonly kind: 'series'; readonly readings: readonly SeriesReading[] }
   /** Somebody waits for the next result of a probe. */
-  | { readonly kind: 'reread'; readonly key: string; readonly isRenewed: boolean }
+  | {
+      readonly kind: 'reread';
+      readonly key: string;
+      readonly isRenewed: boolean;
+      readonly endsWait?: true | undefined;
+    }
   /** What logs and traces say about nodes. */
   | { readonly kind: 'symptoms'; readonly symptoms: readonly Symptom[] }
   /** State from before this start; null: there is none. Sent once, before the first `configured`. */

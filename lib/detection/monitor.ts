@@ -16,6 +16,7 @@ import { createLocator } from './hosts/locator.ts';
 import type { JudgedNode } from './live.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import type { MonitorConfig } from './monitor-config.ts';
+import { createHeldRequests } from './nodes/held-requests.ts';
 import { createMachineReadings } from './nodes/machine-readings.ts';
 import { flagMaintenance } from './nodes/maintenance.ts';
 import type { MonitoredNode } from './nodes/monitored-node.ts';
@@ -115,6 +116,7 @@ export const createMonitor = ({
     provenReads.has,
   );
   const readTimes = createReadTimes(groups);
+  const held = createHeldRequests(nodes);
   const periodicSeries = createPeriodicSeries(parts);
   const machines = createMachineReadings(registry);
   const fromSeries = createSeriesClusters(groups, (id) => nodes.get(id)?.decision.state === 'down');
@@ -134,8 +136,7 @@ export const createMonitor = ({
     registry.sync(fromSeries.addTo(plan), config.detection, at);
     probes = new Map([...plan.probes, ...(plan.relayed ?? [])].map((probe) => [probe.key, probe]));
     output.effects().probes = plan.probes;
-    memberReports.keep(probes);
-    readTimes.keep(probes);
+    for (const part of [memberReports, readTimes, held]) part.keep(probes);
     for (const { memory } of groups.values()) memory.gaps.keep(probes, nodes);
     provenReads.prune();
     isolation.follow(plan);
@@ -165,6 +166,7 @@ export const createMonitor = ({
       health.compare(at.mono, registry.due().late(at.mono), nodes.size);
       locator.record(at.mono);
       planning.retire(groups);
+      for (const { key } of held.due(at.mono)) output.endWait(key);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
     const isDue = at.mono - evaluatedAt >= EVALUATION_MS;
@@ -243,10 +245,14 @@ export const createMonitor = ({
         // After a stall, only a tick finds out that the members' statements are stale.
         return at.mono - tickedAt > EVALUATION_MS ? clusterEvaluator.interrupt() : evaluateCluster(at);
       case 'answer':
+        if (input.answer.hold === undefined) held.takeSent(input.key, input.answer);
+        else held.takeHeld(probes.get(input.key), input.answer);
         return nodeEvaluator.defer(input) ? undefined : read(input, at);
       case 'reread':
         memberReports.hurry(probes.get(input.key), at.mono);
-        return output.request(input.key, 1, input.isRenewed);
+        return input.endsWait === true
+          ? output.endWait(input.key)
+          : output.request(input.key, 1, input.isRenewed);
       case 'reset':
         return reset(probes.get(input.key), at);
       case 'heartbeats':
@@ -324,6 +330,7 @@ export const createMonitor = ({
       symptoms: symptoms.of,
       probes: () => probes,
       lastRead: memberReports.last,
+      held: held.of,
       readTimes: readTimes.of,
       paceOf: (cluster, at) => (health.holds(at) ? 'delayed' : memberReports.paceOf(cluster, at)),
       isEvaluated: (group, at) => schedule.holds(group, at - (group.outlook()?.at ?? -Infinity)),

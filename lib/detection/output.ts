@@ -49,6 +49,8 @@ export interface Output {
   addSeries(batch: SeriesBatch): void;
   /** Requests an extra probe, immediately or after a delay. */
   request(key: string, afterMs?: Ms, fresh?: boolean): void;
+  /** Requests a probe although the gate has held its last request back. */
+  endWait(key: string): void;
 }
 
 /** Shared by all steps without effects, which are most. */
@@ -124,6 +126,7 @@ export const createOutput = (monitor: string, boot: string): Output => {
     emitNode: (kind, severity, node, title, detail) =>
       emit([{ kind, severity, cluster: null, node, title, detail: { ...title.params, ...detail } }]),
     addSeries: (batch) => void effects().series.push(batch),
+    endWait: (key) => void effects().requests.push({ key, afterMs: 0, fresh: false, endsWait: true }),
     request: (key, afterMs = 0, fresh = false) => void effects().requests.push({ key, afterMs, fresh }),
   };
 };

@@ -1,4 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
+import { requestName } from '#lib/consensus/view/gaps.ts';
 import type { GroupsPage, GroupsQuery } from '#lib/consensus/view/partitions/replication-groups.ts';
 import { message } from '#lib/messages/message.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
@@ -93,12 +94,28 @@ const isExpected = ({ groups, readTimes }: MonitorState, spec: ProbeSpec): boole
   (spec.endpoint !== 'canary' &&
     (readTimes(spec).isAbsent !== true || spec.reads === groups.get(spec.job)?.endpoints.statement));
 
+/** The last result from a silent observer says nothing about now. */
+const isOutdated = ({ nodes }: MonitorState, node: NodeId): boolean => {
+  const entry = nodes.get(node);
+  return entry?.runtime.plan.via !== undefined && entry.decision.state === 'unknown';
+};
+
+/** The held probes of a node, unless its observer no longer reports them. */
+const heldAt = ({ nodes, held, witnesses }: MonitorState, node: NodeId, at: Ms) => {
+  const via = nodes.get(node)?.runtime.plan.via;
+  return via !== undefined && witnesses.linkOf(via, at) === 'silent' ? [] : held(node);
+};
+
 /** Everything known about one node; null: it isn't monitored. */
 export const nodeDetail = (state: MonitorState, id: NodeId, at: Instant): NodeDetail | null => {
   const entry = state.nodes.get(id);
   if (entry === undefined) return null;
   const { runtime, decision } = entry;
-  const judged = runtime.detail(at.mono, at.wall, entry.withheld);
+  const heldRequests = heldAt(state, id, at.mono).map(({ spec, wait }) => ({
+    request: requestName(spec),
+    ...wait,
+  }));
+  const judged = { ...runtime.detail(at.mono, at.wall, entry.withheld), heldRequests };
   // The silence that is judged leaves out our stalls, so it would look on time.
   const detail =
     decision.failure?.kind === 'delayed'
@@ -129,11 +146,6 @@ export const groupsPage = ({ groups }: MonitorState, query: GroupsQuery): Groups
 
 /** All probed endpoints, and all nodes that push. */
 export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
-  // The last result from a silent observer says nothing about now.
-  const isOutdated = (node: NodeId): boolean => {
-    const entry = state.nodes.get(node);
-    return entry?.runtime.plan.via !== undefined && entry.decision.state === 'unknown';
-  };
   const probed = state
     .probes()
     .values()
@@ -149,7 +161,8 @@ export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
             : spec.target.kind,
       url: maskQuery(spec.url),
       intervalMs: spec.calmMs ?? spec.intervalMs,
-      last: isOutdated(spec.node)
+      held: state.held(spec.node).find((each) => each.spec.key === spec.key)?.wait,
+      last: isOutdated(state, spec.node)
         ? null
         : ((spec.endpoint === 'liveness'
             ? state.nodes.get(spec.node)?.runtime.last()

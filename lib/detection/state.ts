@@ -12,6 +12,7 @@ import type { SeriesSearch } from './from-series/clusters.ts';
 import type { Locations } from './hosts/hosts.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import type { DueNodes } from './nodes/due-nodes.ts';
+import type { HeldProbe } from './nodes/held-requests.ts';
 import type { ProbeRecord } from './live.ts';
 import type { Versions } from './versions.ts';
 import type { Witnesses } from './witnesses.ts';
@@ -38,6 +39,8 @@ export interface MonitorState {
   readonly probes: () => ReadonlyMap<string, ProbeSpec>;
   /** The last result of an endpoint that isn't a liveness probe. */
   readonly lastRead: (key: string) => ProbeRecord | undefined;
+  /** The probes of a node whose last request was held back. */
+  readonly held: (node: NodeId) => readonly HeldProbe[];
   readonly readTimes: (spec: ProbeSpec) => ReadTimes;
   /** How often the members of a cluster are to be asked. @param at monotonic */
   readonly paceOf: (cluster: ClusterId, at: Ms) => Pace;

@@ -5,6 +5,7 @@ import { createJobNodeReports } from '#lib/detection/job-nodes.ts';
 import type { JobNode } from '#lib/detection/job-nodes.ts';
 import type { Effects, Input, Monitor } from '#lib/detection/machine.ts';
 import { createMonitor } from '#lib/detection/monitor.ts';
+import { toRetry } from '#lib/detection/nodes/held-requests.ts';
 import type { Observations } from '#lib/detection/nodes/observation.ts';
 import { sourceOf } from '#lib/detection/nodes/source.ts';
 import { ownHosts } from '#lib/detection/service/canaries.ts';
@@ -98,7 +99,7 @@ const unreadableMember = (cluster: string, node: string, error: string): Input =
 const readsOf = (
   monitor: Monitor,
   now: () => Instant,
-): Omit<DetectionService, 'push' | 'acceptSize' | 'forget'> => ({
+): Omit<DetectionService, 'push' | 'acceptSize' | 'checkNow' | 'forget'> => ({
   changesSince: (version, limit) => {
     const at = now();
     const changes = changesSince(monitor.state, version, at, limit);
@@ -274,6 +275,8 @@ export const createWatch = (
   const detection: DetectionService = {
     ...readsOf(monitor, now),
     forget: createForget(monitor.state, step, saving.now),
+    checkNow: (node) =>
+      toRetry(monitor.state.held(node)).forEach((spec) => observers.reread(spec, false, true)),
     acceptSize: (cluster, actor) => {
       observers.resize(cluster);
       step({ kind: 'size-accepted', cluster, actor });

@@ -71,10 +71,17 @@ export const createReceiving = (watching: Watching, first: NodesConfig, onLearne
     },
     resize: (cluster: string): void => void resized.add(cluster),
     /** Repeats a probe, here or at the observer that sends it. @param isRenewed over a new connection */
-    reread: ({ key, job: pool, node, endpoint }: ProbeSpec, isRenewed: boolean): void => {
+    reread: ({ key, job: pool, node, endpoint }: ProbeSpec, isRenewed: boolean, endsWait?: true): void => {
       const { via, address } = state.nodes.get(node)?.runtime.plan ?? {};
-      if (via === undefined) step({ kind: 'reread', key, isRenewed });
-      else rereads.set(key, { pool, address: address ?? '', endpoint, isRenewed });
+      if (via === undefined) step({ kind: 'reread', key, isRenewed, endsWait });
+      else
+        rereads.set(key, {
+          pool,
+          address: address ?? '',
+          endpoint,
+          isRenewed,
+          ...(endsWait && { endsWait }),
+        });
     },
     /**
      * Takes a report, as far as it is about the sender's targets.

@@ -4,6 +4,7 @@ import { foundShape } from '#lib/detection/service/seeds.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
 import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import { NODE_FLAGS, NODE_STATES, PROBE_OUTCOMES } from '#lib/model/clusters/node.ts';
+import { HoldSchema } from '#lib/model/targets/hold.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 export const REPORT_MS: Ms = 500;
@@ -55,6 +56,7 @@ export const ReportSchema = z.object({
       ageMs: span,
       status: z.int().nullable(),
       isRenewed: z.boolean().optional(),
+      hold: HoldSchema.optional(),
       isPaused: z.literal(true).optional(),
       countedBy: z.enum(['ssh', 'mysql']).optional(),
       /** Deflated. */
@@ -75,6 +77,15 @@ export const ReceiptSchema = z.object({
   /** The clusters that a user has just accepted without their missing members. */
   resized: z.array(z.string()),
   /** The probes to repeat now, because somebody waits for them. */
-  reread: z.array(z.object({ ...place, endpoint: z.string(), isRenewed: z.boolean() })).optional(),
+  reread: z
+    .array(
+      z.object({
+        ...place,
+        endpoint: z.string(),
+        isRenewed: z.boolean(),
+        endsWait: z.literal(true).optional(),
+      }),
+    )
+    .optional(),
 });
 export type Receipt = z.infer<typeof ReceiptSchema>;

@@ -100,7 +100,8 @@ export const createReporting = (
       for (const cluster of receipt.resized) step({ kind: 'size-accepted', cluster, actor: null });
       const { reread = [] } = receipt;
       const keyOf = probeKeys(state, reread);
-      for (const each of reread) step({ kind: 'reread', key: keyOf(each) ?? '', isRenewed: each.isRenewed });
+      for (const each of reread)
+        step({ kind: 'reread', key: keyOf(each) ?? '', isRenewed: each.isRenewed, endsWait: each.endsWait });
       version = receipt.version;
       last = { receipt, at: clock.mono() };
     },

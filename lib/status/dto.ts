@@ -322,6 +322,11 @@ export const nodeDto = (
   lang: Lang,
 ): NodeDto => {
   const last = detail.recent.at(-1);
+  const heldRequests = (detail.heldRequests ?? []).map((each) => ({
+    ...each,
+    since: iso(each.since),
+    until: iso(each.until),
+  }));
   const heardBy = [...clusters.values()].flatMap((cluster) =>
     cluster.peers
       .filter((peer) => peer.to === node.status.id && peer.by === 'member')
@@ -362,5 +367,6 @@ export const nodeDto = (
       tail: detail.tail.map((point) => ({ ...point })),
     },
     heardBy,
+    ...(heldRequests.length > 0 && { heldRequests }),
   };
 };

@@ -16,7 +16,7 @@ import type { Health } from './snapshot.ts';
 /** Converts the monitor's own status and its targets to the API's types, in the user's language. */
 
 export const heartbeatTargetDto = (
-  { last, ...target }: ShownHeartbeatTarget,
+  { last, held, ...target }: ShownHeartbeatTarget,
   state: NodeState,
 ): HeartbeatTargetsDto['targets'][number] => ({
   node: target.node,
@@ -25,6 +25,7 @@ export const heartbeatTargetDto = (
   url: target.url,
   intervalMs: target.intervalMs,
   state,
+  ...(held && { held: { ...held, since: iso(held.since), until: iso(held.until) } }),
   lastOutcome: last?.outcome ?? null,
   lastError: visibleOrNull(last?.error ?? null),
   lastAt: isoOrNull(last?.at ?? null),

@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { recordChange } from '#lib/accounts/api/audit.ts';
 import { scopeOfNodes } from '#lib/alerting/api/cluster-scopes.ts';
 import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
 import { textDto } from '#lib/http/dto.ts';
@@ -113,6 +114,17 @@ export const stateRoutes = [
     summary: 'Why a node is monitored: it pushed, or the configuration, discovery or its cluster lists it',
     answer: NodeSourceSchema,
     handle: ({ params }) => live().detection.source(params.node),
+  }),
+  route('post /api/nodes/{node}/check-now', {
+    summary: 'Send the requests to a node that are held back, once; changes nothing if there are none',
+    // Otherwise, all measurements of the node would be recorded as its settings.
+    isSelfAudited: true,
+    clusterScope: ({ params }) => scopeOfNodes([params.node]),
+    handle: async ({ params, lang }) => {
+      const { id } = await readNode(params.node, { lang, at: null });
+      await live().detection.checkNow(id);
+      recordChange({ action: 'created', kind: 'check-now', subject: id, before: null, after: null });
+    },
   }),
   route('delete /api/nodes/{node}', {
     summary:

@@ -17,6 +17,7 @@ import {
   PROTOCOLS,
   ROLES,
 } from '#lib/model/clusters/node.ts';
+import { HoldSchema } from '#lib/model/targets/hold.ts';
 import { GROUP_STATES, GROUP_UNITS } from '#lib/model/clusters/replication-group.ts';
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 import { NamingSchema } from '#lib/titles/api/schema.ts';
@@ -394,7 +395,12 @@ export type NodeRowDto = z.infer<typeof NodeRowSchema>;
 
 const probe = z.object({ at: instant, outcome: z.enum(PROBE_OUTCOMES), rttMs: z.number().nullable() });
 
+/** Why a request isn’t sent, since when, and until when at the latest. */
+const wait = z.object({ reason: HoldSchema.shape.reason, since: instant, until: instant });
+
 export const NodeSchema = NodeRowSchema.extend({
+  /** What Quorate isn’t asking it, by path or name. Absent if there is nothing, and for past times. */
+  heldRequests: z.array(wait.extend({ request: z.string() })).optional(),
   certainty: z.object({ kind: z.enum(['certain', 'inferred']), confidence: z.number() }),
   suspicion: z.object({
     phi: z.number().nullable(),
@@ -488,6 +494,8 @@ export const HeartbeatTargetsSchema = z.object({
       url: z.string().nullable(),
       intervalMs: z.number().nullable(),
       state: nodeState,
+      /** Absent: its request isn’t held back. */
+      held: wait.optional(),
       lastOutcome: z.enum(PROBE_OUTCOMES).nullable(),
       lastError: z.string().nullable(),
       lastAt: instant.nullable(),

@@ -25,6 +25,8 @@ export interface DetectionService {
   source(node: NodeId): NodeSource;
   /** Retires a pushed node that is gone. @returns null once that is stored, or why it stays @throws `not-found` */
   forget(node: NodeId): Promise<Text | null>;
+  /** Sends the requests to a node that are held back, once. */
+  checkNow(node: NodeId): void;
   /** Stops expecting the missing members of a cluster. */
   acceptSize(cluster: string, actor: string | null): void;
   /**

@@ -713,6 +713,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     source: async () => ({ kind: 'configured', job: 'kv', address: null }),
     sensitivity: async () => ({ recordedMs: 0, intervalMs: 1000, downAfterMs: null, falseAlarms: 0, settings: { tolerateMs: 0, maxSilenceMs: 30_000, budget: 1 }, limits: [] }),
     forget: async () => null,
+    checkNow: async () => undefined,
     acceptSize: async () => undefined,
     groups: async () => ({
       observedAt: AT,

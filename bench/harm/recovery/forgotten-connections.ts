@@ -14,7 +14,7 @@ const SECONDS = 35;
 
 /**
  * A firewall between Quorate and etcd restarts, and drops the packets of the connections that were open. The relays only find
- * the worst moment: during a heartbeat, which would otherwise get a new connection once the status is late.
+ * the worst moment: during a rare request, so that it and the next heartbeat hang together.
  */
 export const harm: HarmCase = {
   needs: { [ETCD]: 'etcd-server', [ETCDCTL]: 'etcd-client', [NFT]: 'nftables' },
@@ -32,7 +32,7 @@ export const harm: HarmCase = {
     );
     const members = relayed.map(({ member }) => member);
     const watched = await watchCluster(stage, { system: 'etcd', members, write_check: {} });
-    await relayed[0]?.relay.beforeNext('GET /version', () => {
+    await relayed[0]?.relay.beforeNext('GET /metrics', () => {
       const { count, repair } = forgetConnections([watched.product], members);
       cleanup.defer(repair);
       report('forgotten connections', String(count), count >= members.length);

@@ -55,9 +55,6 @@ export const probesOf = (
     if (request.ofSeeds === (cluster.seeds.length === 0)) return [];
     if (request.ofLeader === true && leader(cluster.name) !== node) return [];
     if (request.ofCluster === true && (leader(cluster.name) ?? first) !== node) return [];
-    // Keep probing liveness and the member's own status even if the endpoint is missing: it may come back.
-    if (without.has(key) && endpoint !== adapter.liveness && endpoint !== statementEndpoint(adapter))
-      return [];
     const sent = requestTo({ ...cluster, access, address, others }, request, known(cluster.name, node));
     if (sent === null) return [];
     return [

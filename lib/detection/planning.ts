@@ -1,5 +1,6 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
+import { isAbsent } from '#lib/model/targets/probe.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -11,15 +12,12 @@ import { planOf } from './plan.ts';
 import type { Circumstances, Found, Plan } from './plan.ts';
 import type { Pushes } from './nodes/pushes.ts';
 
-/** HTTP status codes of an endpoint that doesn't exist. */
-const ABSENT = [404, 405, 501];
-
 /** Decides what to monitor, based on the configuration and on what was discovered. */
 export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstances['ownerOf']>) => {
   let config: MonitorConfig | null = null;
   let discovered: ReadonlyMap<string, readonly TargetGroup[]> = new Map();
   const found = new Map<ClusterId, Found>();
-  /** Keys of probes whose endpoint doesn't exist on the member. */
+  /** Keys of probes whose endpoint doesn't exist on the member, so that another may be read in its place. */
   const without = new Set<string>();
   /** Keys of TCP checks whose server holds each connection against us. */
   const counted = new Set<string>();
@@ -46,7 +44,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
     /** Detects from a response that a member doesn't have an endpoint, or has it again. */
     read: (spec: ProbeSpec, answer: ProbeAnswer): void => {
       const { key, endpoint, job } = spec;
-      const { status, outcome } = answer;
+      const { outcome } = answer;
       if (answer.countedBy !== undefined && !counted.has(key)) {
         counted.add(key);
         isStale = true;
@@ -57,7 +55,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
       }
       if (outcome === 'ok' && fallbacks.of(job) !== null) return;
       if (outcome === 'ok' && without.size > 0 && without.delete(key)) isStale = true;
-      if (endpoint === 'liveness' || status === null || !ABSENT.includes(status) || without.has(key)) return;
+      if (endpoint === 'liveness' || !isAbsent(answer) || without.has(key)) return;
       without.add(key);
       isStale = true;
     },

@@ -26,7 +26,7 @@ const start = async (t: TestContext) => {
     return { result: result.catch((error: Error) => error.message), timeOut: () => timeout.abort() };
   };
   const arrived = (count: number) => eventually(`${count} requests`, () => working.length >= count);
-  return { working, get, arrived, logins: options.connector.logins };
+  return { working, get, arrived, gate: options.connector.gate };
 };
 
 test('all jobs together have eight requests at a server, counting those that have timed out', async (t) => {
@@ -59,7 +59,7 @@ test('a request that is overdue isn’t sent again, and its late answer counts',
 });
 
 test('a token that was refused isn’t sent for each service, but again after a reload', async (t) => {
-  const { working, get, arrived, logins } = await start(t);
+  const { working, get, arrived, gate } = await start(t);
   t.mock.method(performance, 'now', () => 0);
   const token = { 'x-consul-token': 'old' };
   const first = get('/a', token);
@@ -67,7 +67,7 @@ test('a token that was refused isn’t sent for each service, but again after a 
   working[0]?.writeHead(401).end();
   assert.match(String(await first.result), /answered 401$/);
   assert.match(String(await get('/b', token).result), /answered 401$/);
-  logins.retry();
+  gate.endWaits();
   const again = get('/b', token);
   await arrived(2);
   working[1]?.end('[]');

@@ -2,7 +2,8 @@ import { json } from 'node:stream/consumers';
 
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { addressOfUrl, hasCredentials, refusalBy } from '#lib/runtime/network/refused-logins.ts';
+import { hasCredentials, refusalBy } from '#lib/runtime/network/gate/credentials.ts';
+import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
 import { requestStream, withClient } from '#lib/runtime/network/request-once.ts';
 
 import { requestsTo } from './server-requests.ts';
@@ -27,7 +28,7 @@ const get = async (
 ): Promise<unknown> => {
   const login = headers['x-consul-token'] ?? headers.authorization ?? access.authorization;
   const sent = { ...access, authorization: login };
-  const attempts = hasCredentials(sent) ? connector.logins.at(addressOfUrl(url), sent) : null;
+  const attempts = hasCredentials(sent) ? connector.gate.attempts(addressOfUrl(url), sent) : null;
   const standing = attempts?.standing(url.href, performance.now()) ?? null;
   if (standing !== null) throw new Error(standing.error);
   const client = connector.client(url.origin, access, { keepAliveTimeout: 1 }, socketPath);

@@ -1,13 +1,13 @@
 import pLimit from 'p-limit';
 
-import { OverdueRequests } from '#lib/runtime/network/overdue-requests.ts';
-import type { OverdueRequest } from '#lib/runtime/network/overdue-requests.ts';
+import { systemClock } from '#lib/runtime/clock.ts';
+import type { OpenRequest, RequestQueue } from '#lib/runtime/network/gate/queue.ts';
 import { perServer } from '#lib/runtime/network/per-server.ts';
 
 /** Consul allows 200 connections for each client address, which other programs on this machine share. */
 export const MAX_OPEN = 8;
 
-interface Request extends OverdueRequest {
+interface Request extends OpenRequest {
   readonly response: Promise<unknown>;
   state: 'waiting' | 'sent' | 'overdue';
   /** How many callers wait for it. */
@@ -16,12 +16,13 @@ interface Request extends OverdueRequest {
 
 /** The requests of all discovery jobs to one server. One that has timed out keeps its place, and isn't sent again. */
 class ServerRequests {
-  readonly #inTurn = pLimit(MAX_OPEN);
+  readonly #limited = pLimit(MAX_OPEN);
   readonly #requests = new Map<string, Request>();
-  readonly #overdue = new OverdueRequests();
+  readonly #queue: () => RequestQueue;
   readonly #server: string;
 
-  constructor(server: string) {
+  constructor(server: string, queue: () => RequestQueue) {
+    this.#queue = queue;
     this.#server = server;
   }
 
@@ -41,7 +42,7 @@ class ServerRequests {
         reject(late());
         if (request.state !== 'sent') return;
         request.state = 'overdue';
-        this.#overdue.add(request);
+        this.#queue().keep(request, 'request', systemClock.mono());
       };
       timeout.addEventListener('abort', timeOut, { once: true });
       request.response.finally(() => timeout.removeEventListener('abort', timeOut)).then(resolve, reject);
@@ -55,17 +56,25 @@ class ServerRequests {
         request.state = 'sent';
         return request.callers === 0 ? null : await get(giveUp.signal);
       } finally {
-        if (request.state === 'sent' && request.callers > 0) this.#overdue.answered(name);
-        this.#overdue.delete(request);
+        this.#queue().end(request, request.state === 'sent');
         this.#requests.delete(name);
       }
     };
     const abort = (): void => giveUp.abort(new Error(`no answer from ${this.#server} in time`));
-    const request: Request = { name, abort, state: 'waiting', callers: 0, response: this.#inTurn(run) };
+    const request: Request = {
+      slot: name,
+      name,
+      abort,
+      state: 'waiting',
+      callers: 0,
+      response: this.#limited(run),
+    };
     this.#requests.set(name, request);
     return request;
   }
 }
 
 /** Takes the origin of a server, or the path of its socket. */
-export const requestsTo = perServer((_connector, server: string) => new ServerRequests(server));
+export const requestsTo = perServer(
+  ({ gate }, server: string) => new ServerRequests(server, () => gate.queue(server, systemClock)),
+);

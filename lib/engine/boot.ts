@@ -217,7 +217,7 @@ export const startEngine = async (
     const { heartbeats, scrapes } = configManager.discovered();
     compareOpenFiles(connectionsNeeded(current(), { heartbeats, scrapes }));
     connector.configure(current().unblockedAddresses);
-    if (isEdited) connector.logins.retry();
+    if (isEdited) connector.gate.endWaits();
     titles.update();
     sendNaming();
     void reportUnconfigured(

@@ -328,7 +328,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
       }),
       configure: (next, nextFound, isEdited = false) => {
         config = next;
-        if (isEdited) connector.logins.retry();
+        if (isEdited) connector.gate.endWaits();
         connector.configure(config.unblockedAddresses);
         reopenJsonLogs();
         found = new Map(nextFound);

@@ -177,6 +177,7 @@ export const createWatch = (
       followJobNodes(monitor.state);
       if (config.heartbeats.some(({ push }) => push !== null)) saving.soon();
     }
+    for (const { key, endsWait } of effects.requests) if (endsWait === true) probes.endWait(key);
     for (const { key, afterMs, fresh } of effects.requests)
       if (afterMs === 0) probes.now(key, fresh);
       else probes.soon(key, afterMs, fresh);
@@ -197,7 +198,7 @@ export const createWatch = (
     paceOf: monitor.state.paceOf,
     onAnswer: (key, answer, index) => {
       observers.note(key, answer);
-      if (answer.isProvisional !== true && answer.isCopy !== true)
+      if (answer.isProvisional !== true && answer.isCopy !== true && answer.hold === undefined)
         metrics.probe(answer.outcome, answer.rttMs);
       step({ kind: 'answer', key, index, answer }, { wall: answer.at, mono: answer.monoAt });
     },
@@ -294,7 +295,7 @@ export const createWatch = (
     },
     configure: (next, found, isEdited = false) => {
       config = next;
-      if (isEdited) connector.logins.retry();
+      if (isEdited) connector.gate.endWaits();
       connector.configure(config.unblockedAddresses);
       discovered = new Map(found);
       seeds.sync(config);

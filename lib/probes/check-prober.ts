@@ -1,7 +1,8 @@
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { timerMs } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { OverdueRequests } from '#lib/runtime/network/overdue-requests.ts';
+import type { RequestQueue } from '#lib/runtime/network/gate/queue.ts';
+import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 
 import type { HostConfirmation } from './host-confirmation.ts';
 import { ENDED_FLIGHT, Landing, provisionalTimeout } from './probe-result.ts';
@@ -16,8 +17,13 @@ const MAX_OPEN = 3;
 /** For how long a server is taken to handle one connection at a time. */
 const SERIAL_MS: Ms = 3_600_000;
 
+const CHECK = { slot: 'check', name: 'check' };
+
 export interface CheckOptions {
   readonly clock: Clock;
+  readonly caller: Caller | undefined;
+  /** Gets the requests that are past their deadline. */
+  readonly queue: () => RequestQueue;
   /** Creates a prober with a connection of its own. */
   readonly open: () => Prober;
   /** Returns null if plain connections say nothing about the endpoint. */
@@ -37,7 +43,8 @@ class Request implements Flight {
   isOver = false;
   /** It was reported as timed out, so its response is outdated. */
   isPastDeadline = false;
-  readonly name = 'check';
+  readonly slot = CHECK.slot;
+  readonly name = CHECK.name;
   readonly sentAt: Ms;
   readonly connection: Prober;
   /** Null: it was reported as overdue. */
@@ -98,8 +105,8 @@ export class CheckProber implements Prober {
   #serialUntil: Ms = -Infinity;
   /** The requests that were reported as overdue. Those that are over stay until the next probe. */
   #overdue: readonly Request[] = [];
-  /** Those of them that are past their deadline; null: none has been yet. */
-  #awaited: OverdueRequests<Request> | null = null;
+  /** Null: no request has passed its deadline since the last response. */
+  #queue: RequestQueue | null = null;
   #confirmation: HostConfirmation | null = null;
   readonly #clock: Clock;
   readonly #options: CheckOptions;
@@ -143,7 +150,7 @@ export class CheckProber implements Prober {
 
   close(): void {
     for (const request of [this.#current, ...this.#overdue]) request?.abort();
-    this.#awaited?.giveUpAll();
+    this.#queue?.release();
     this.#held?.close();
     this.#closePrevious();
     this.#confirmation?.end();
@@ -157,14 +164,16 @@ export class CheckProber implements Prober {
   /** @returns whether a further request may be sent */
   #makeRoom(): boolean {
     this.#overdue = this.#overdue.filter(({ isOver }) => !isOver);
-    const spare = this.#overdue.filter((request) => !this.#mayBeWorkedOn(request));
-    // The older ones may still be answered before their deadline.
-    const last = spare.find(({ isPastDeadline }) => isPastDeadline) ?? spare.at(-1);
+    const blocker = (this.#queue &&= this.#options.queue())?.slots.blockerOf(CHECK);
+    if (blocker !== undefined) {
+      this.#queue?.explain(CHECK, blocker, this.#options.caller);
+      return false;
+    }
     if (this.#overdue.length + Number(this.#previous?.isAsked === true) < MAX_OPEN) return true;
-    if (last === undefined) return false;
-    this.#awaited?.delete(last);
-    last.abort();
-    return true;
+    // The older ones may still be answered before their deadline.
+    const spare = this.#overdue.findLast((request) => !this.#mayBeWorkedOn(request));
+    spare?.abort();
+    return spare !== undefined;
   }
 
   #timeOut(request: Request): void {
@@ -174,7 +183,7 @@ export class CheckProber implements Prober {
     const report = request.done ?? onLate;
     if (request.done !== null) this.#setAside(request);
     request.isPastDeadline = true;
-    (this.#awaited ??= new OverdueRequests()).add(request);
+    (this.#queue = this.#options.queue()).keep(request, request.flight?.wait?.() ?? 'check', request.sentAt);
     const landing = new Landing(this.#clock, (answer) => report(this.#explained(answer)), request.sentAt);
     landing.land('timeout', `no answer from ${url} after ${landing.elapsedText()}`);
   }
@@ -197,7 +206,7 @@ export class CheckProber implements Prober {
     request.isOver = true;
     if (request.timer !== undefined) clearTimeout(request.timer);
     if (request.isPastDeadline) {
-      this.#awaited?.delete(request);
+      this.#queue?.end(request, answer.status !== null);
       return queueMicrotask(() => request.connection.close()); // it is still handling this answer
     }
     if (request.done !== null) this.#current = null;
@@ -210,7 +219,8 @@ export class CheckProber implements Prober {
     this.#unreachable = answer.outcome === 'unreachable' ? answer.error : null;
     if (answer.outcome !== 'ok' && answer.outcome !== 'http-status') return report(this.#explained(answer));
     this.#answeredAt = request.sentAt;
-    this.#awaited?.answered(request.name);
+    this.#queue?.end(request, true);
+    this.#queue = null;
     this.#lastRttMs = answer.rttMs ?? 0;
     this.#isOk = answer.outcome === 'ok';
     this.#isPreviousWorking = false;
@@ -227,7 +237,10 @@ export class CheckProber implements Prober {
     this.#lastRttMs = 0;
     this.#confirmation ??= confirm((lost) => onLate(this.#noted(lost)));
     const answer = this.#confirmation?.follow(failed) ?? failed;
-    if (answer.accepted === false) this.#lostAt = this.#clock.mono() + 1;
+    if (answer.accepted === false) {
+      this.#lostAt = this.#clock.mono() + 1;
+      this.#queue?.release();
+    }
     const previous = this.#previous;
     if (previous === null) this.#isPreviousWorking &&= answer.accepted === true;
     else if (previous.isAsked) this.#isPreviousWorking &&= answer.isProvisional !== true;

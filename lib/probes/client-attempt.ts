@@ -6,8 +6,10 @@ import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { UNTRACED } from '#lib/model/targets/untraced.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import type { Kept } from '#lib/runtime/network/gate/send.ts';
+import type { Caller, Wait } from '#lib/runtime/network/gate/waits.ts';
 import { clientOver } from '#lib/runtime/network/http-clients.ts';
-import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 
 import { classify, messageOf } from './probe-result.ts';
@@ -17,20 +19,11 @@ export interface Attempt {
   readonly target: ClientTarget;
   readonly clock: Clock;
   readonly connector: Connector;
+  readonly caller?: Caller | undefined;
   /** Aborts at the timeout, and when the check is over. */
   readonly signal: AbortSignal;
   /** `keep` is called at the timeout. Unless it returns null, the signal waits until the request ends or is given up. */
   readonly keepOpen?: ((keep: () => Kept | null) => void) | undefined;
-}
-
-/** A request that stays open after its timeout, because the server is still working on it. */
-export interface Kept {
-  /** Nothing has come back at all, so the server may be out of our reach. Absent: false. */
-  readonly isUnreached?: boolean;
-  /** Changes when the server answers a step of the request. */
-  readonly progress?: unknown;
-  /** When to give up the first such request. Absent: after the usual time. */
-  readonly keptMs?: Ms;
 }
 
 /** A request of a system's client. It must end when the signal aborts. @throws ClientError, or any error of a socket */
@@ -41,9 +34,12 @@ type Failure = Exclude<ClientResult['outcome'], 'ok'>;
 /** Its text should be the same each time, since it becomes part of the verdict. */
 export class ClientError extends Error {
   readonly outcome: Failure;
+  /** When to repeat a check that was denied. Undefined: as usual. */
+  readonly wait: Wait | undefined;
 
-  constructor(outcome: Failure, text: string) {
+  constructor(outcome: Failure, text: string, wait?: Wait) {
     super(text);
+    this.wait = wait;
     this.outcome = outcome;
   }
 }
@@ -51,7 +47,7 @@ export class ClientError extends Error {
 /** The server doesn't accept the credentials, as opposed to a missing permission. */
 export class LoginRefused extends ClientError {
   constructor(text: string) {
-    super('denied', text);
+    super('denied', text, 'login');
   }
 }
 
@@ -95,11 +91,7 @@ export const connect = async (
     throw signal.aborted ? new ClientError('unreachable', 'no connection in time') : cause;
   });
   // Without packets, we would never learn that its host is gone, or that its address has moved.
-  keepOpen?.(() =>
-    socket.setKeepAlive(true, KEEP_ALIVE_MS).destroyed
-      ? null
-      : { progress: `${socket.localPort} ${socket.bytesRead}` },
-  );
+  keepOpen?.(() => (socket.setKeepAlive(true, KEEP_ALIVE_MS).destroyed ? null : {}));
   return socket;
 };
 
@@ -154,10 +146,13 @@ export const requestHttp = async (
 const OF_THE_CHECK: readonly number[] = [400, 401, 403, 404, 405, 407, 415, 422, 501];
 
 /** The error for an HTTP status other than 2xx. @param reason the system's own words */
-export const statusError = (status: number, reason = `it answered ${status}`): ClientError =>
-  status === 401
-    ? new LoginRefused(reason)
-    : new ClientError(OF_THE_CHECK.includes(status) || status < 400 ? 'denied' : 'failed', reason);
+export const statusError = (status: number, reason?: string): ClientError => {
+  const text = reason ?? `it answered ${status}`;
+  if (status === 401) return new LoginRefused(text);
+  // A rate limit is about our address. But etcd and Elasticsearch also say 429 when they are full, and name that reason.
+  if (status === 429 && reason === undefined) return new ClientError('denied', text, 'passing');
+  return new ClientError(OF_THE_CHECK.includes(status) || status < 400 ? 'denied' : 'failed', text);
+};
 
 /** Statuses with which a proxy says that it has no route for a request. */
 const OF_A_PROXY: readonly number[] = [502, 503, 504];
@@ -165,5 +160,5 @@ const OF_A_PROXY: readonly number[] = [502, 503, 504];
 /** The error of a default read. Nobody has asked for that read, so a proxy may well not let it through. */
 export const readError = (status: number, reason?: string): ClientError =>
   reason === undefined && OF_A_PROXY.includes(status)
-    ? new ClientError('denied', `it answered ${status}`)
+    ? new ClientError('denied', `it answered ${status}`, 'passing')
     : statusError(status, reason);

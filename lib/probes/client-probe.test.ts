@@ -57,7 +57,7 @@ test('a renewed check takes the place of one that hangs', async () => {
     async () =>
       async ({ signal, keepOpen }) => {
         keepOpen?.(() => ({}));
-        return sent.push(signal) === 1 ? new Promise(() => undefined) : {};
+        return sent.push(signal) <= 2 ? new Promise(() => undefined) : {};
       },
     () => assert.fail(),
     { clock: systemClock, connector, onReset: () => undefined },
@@ -70,12 +70,12 @@ test('a renewed check takes the place of one that hangs', async () => {
     return (await answered.promise).outcome;
   };
   assert.deepEqual(
-    [await check(false), await check(false), await check(true)],
-    ['unreachable', 'unreachable', 'ok'],
+    [await check(false), await check(false), await check(false), await check(true)],
+    ['unreachable', 'unreachable', 'unreachable', 'ok'],
   );
   assert.deepEqual(
     sent.map(({ aborted }) => aborted),
-    [true, true],
+    [true, true, true],
   );
 });
 

@@ -7,20 +7,18 @@ import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { hasCredentials } from '#lib/runtime/network/refused-logins.ts';
+import { NotSent } from '#lib/runtime/network/gate/send.ts';
+import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { failureOf, LoginRefused } from './client-attempt.ts';
+import { ClientError, failureOf } from './client-attempt.ts';
 import type { Attempt, ClientRequest } from './client-attempt.ts';
-import { queueOf } from './member-queue.ts';
 import { Landing } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
-import { attemptInTurn, ENDED } from './queued-attempt.ts';
+import { ENDED, queueOf, runCheck } from './queued-attempt.ts';
 
 /** When a write also goes to the next member, as a client with several addresses would send it. */
 const NEXT_AFTER_MS: Ms = 1000;
-/** A server may log each request that it denies, so the check is repeated only after this time. */
-const DENIED_MS = { read: 300_000, write: 30_000 } as const;
 /** How long a request may take to say how far it came before its timeout. */
 const WIND_UP_MS: Ms = 250;
 
@@ -33,36 +31,38 @@ const NO_ANSWER = 'no answer in time';
 const REFUSED = { isLoginRefused: true };
 const NOT_SENT = 'the check wasn’t sent, because the member hasn’t answered another request yet';
 
-const tryOnce = (request: ClientRequest, attempt: Attempt): Promise<ClientResult | null> => {
-  const { clock, connector } = attempt;
+const tryOnce = async (request: ClientRequest, attempt: Attempt): Promise<ClientResult | null> => {
+  const { clock, connector, caller, signal } = attempt;
   const { host, port, write, access, fallback } = attempt.target;
+  const address = `${host}:${port}`;
   const did = write === null ? 'read' : 'write';
-  const attempts = connector.logins.at(`${host}:${port}`, access);
-  const name = `the ${did} check`;
-  // The only check of a server must go on without a login, so it pauses by itself.
-  const mayPause = hasCredentials(access) && (write !== null || fallback !== null);
-  const standing = mayPause ? attempts.standing(name, clock.mono()) : null;
+  const name = `the ${did} check of ${caller?.cluster}`;
+  // The only check of a server must go on while its login is refused, so it handles that itself.
+  const attempts = connector.gate.attempts(address, write === null && fallback === null ? null : access);
+  const standing = attempts.standing(name, clock.mono(), caller);
   if (standing !== null)
-    return Promise.resolve({
+    return {
       outcome: 'denied',
       did,
-      error: withPlace(`${host}:${port}`, standing.error),
+      error: withPlace(address, standing.error),
       ...(standing.kind === 'login' && REFUSED),
-    });
-  const run = async (own: Attempt): Promise<ClientResult> => {
-    try {
-      const result: ClientResult = { outcome: 'ok', did, ...(await request(own)) };
-      if (result.did !== 'connect') attempts.accepted(name);
-      return result;
-    } catch (cause) {
-      const { outcome, error } = failureOf(cause, own.signal);
-      const isRefused = cause instanceof LoginRefused;
-      if (isRefused) attempts.refused(name, { kind: 'login', error }, clock.mono());
-      return { outcome, did, error: withPlace(`${host}:${port}`, error), ...(isRefused && REFUSED) };
-    }
-  };
-  const error = withPlace(`${host}:${port}`, NO_ANSWER);
-  return attemptInTurn(attempt, run, { outcome: 'failed', did, error });
+    };
+  let result: ClientResult;
+  let kind: Wait = write === null ? 'denied' : 'passing';
+  try {
+    result = { outcome: 'ok', did, ...(await runCheck(attempt, name, request)) };
+  } catch (cause) {
+    if (cause instanceof NotSent) return null;
+    if (cause instanceof ClientError) kind = cause.wait ?? kind;
+    const { outcome, error } = failureOf(cause, signal);
+    result = { outcome, did, error: withPlace(address, error), ...(kind === 'login' && REFUSED) };
+  }
+  const { outcome, error = '' } = result;
+  // An expired certificate is reported as an outage, which must end with its renewal.
+  const isPaused = outcome === 'denied' && (kind === 'handshake' || faultIn(error) !== 'certificate-expired');
+  if (isPaused) attempts.refused(name, { kind, error }, clock.mono());
+  else if (outcome === 'ok' || outcome === 'failed') attempts.accepted(name);
+  return result;
 };
 
 const isFinal = (result: ClientResult | null): boolean =>
@@ -110,7 +110,7 @@ const connectOnce = async (
   const prober = create(target, { clock, connector, onReset: () => undefined });
   const { outcome, error, isRepeated } = await new Promise<ProbeAnswer>((resolve) => {
     const flight = prober.probe(false, resolve);
-    keepOpen?.(() => (flight.hasReachedServer?.() === false ? null : { progress: flight.progress?.() }));
+    keepOpen?.(() => (flight.hasReachedServer?.() === false ? null : { wait: flight.wait?.() ?? 'request' }));
     signal.addEventListener('abort', () => flight.expire(), { once: true });
   });
   prober.close();
@@ -128,7 +128,7 @@ export const createClientProber = (
   target: ClientTarget,
   load: () => Promise<ClientRequest | undefined>,
   create: Create,
-  { clock, connector }: ProberOptions,
+  { clock, connector, caller }: ProberOptions,
 ): Prober => {
   const did = target.write === null ? 'read' : 'write';
   const faultOf = (cause: unknown, signal: AbortSignal): ClientResult => ({
@@ -138,21 +138,11 @@ export const createClientProber = (
   });
   let loaded: ReturnType<typeof load> | undefined;
   let running: AbortController | null = null;
-  let denial: { readonly result: ClientResult; readonly until: Ms } | null = null;
-  /** The last write, if it failed. That holds while the next one waits behind a slow read. */
-  let failedWrite: ClientResult | null = null;
   /** Undefined: the system has no such request. */
   const ask = async (attempt: Attempt): Promise<ClientResult | null | undefined> => {
-    if (denial !== null && clock.mono() < denial.until) return denial.result;
     const request = await (loaded ?? load());
     loaded ??= Promise.resolve(request);
-    if (request === undefined) return undefined;
-    const result = decisiveOf(await tryEach(request, attempt), target.isLeader === true) ?? failedWrite;
-    failedWrite = did === 'write' && result?.outcome !== 'ok' && result?.outcome !== 'denied' ? result : null;
-    // An expired certificate is reported as an outage, which must end with its renewal.
-    const isLasting = result?.outcome === 'denied' && faultIn(result.error ?? '') !== 'certificate-expired';
-    denial = isLasting ? { result, until: clock.mono() + DENIED_MS[did] } : null;
-    return result;
+    return request && decisiveOf(await tryEach(request, attempt), target.isLeader === true);
   };
   const check = async (attempt: Attempt): Promise<ClientResult | null> => {
     const { fallback } = target;
@@ -160,18 +150,21 @@ export const createClientProber = (
     if (result !== undefined && result?.outcome !== 'denied') return result;
     if (fallback === null)
       return result ?? { outcome: 'denied', did, error: `${target.system} has no such check` };
-    const connected = await attemptInTurn(
-      attempt,
-      (own) => connectOnce(fallback, create, own).catch((cause: unknown) => faultOf(cause, own.signal)),
-      { outcome: 'unreachable', did: 'connect', error: NO_ANSWER },
-    );
+    const connected = await runCheck(attempt, 'a new connection', (own) =>
+      connectOnce(fallback, create, own),
+    ).catch((cause: unknown): ClientResult | null => {
+      if (cause instanceof NotSent) return null;
+      if (cause instanceof ClientError) return { outcome: 'unreachable', did: 'connect', error: NO_ANSWER };
+      throw cause;
+    });
     return (
       connected && { error: result?.error, ...(result?.isLoginRefused === true && REFUSED), ...connected }
     );
   };
   return {
     probe: (fresh, done) => {
-      if (fresh) queueOf(connector, target.host, target.port).giveUpClientCheck();
+      // The leader has changed, so an overdue check may be waiting for the former one.
+      if (fresh) queueOf({ target, clock, connector, caller }).release('client');
       const stop = new AbortController();
       setMaxListeners(0, stop.signal);
       running = stop;
@@ -185,7 +178,7 @@ export const createClientProber = (
           body: Buffer.from(JSON.stringify(result)),
         });
       };
-      check({ target, clock, connector, signal: stop.signal }).then(land, (cause: unknown) =>
+      check({ target, clock, connector, caller, signal: stop.signal }).then(land, (cause: unknown) =>
         land(faultOf(cause, stop.signal)),
       );
       return {

@@ -1,7 +1,9 @@
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { refusalBy } from '#lib/runtime/network/refused-logins.ts';
-import type { LoginAttempts, Refusal } from '#lib/runtime/network/refused-logins.ts';
+import { refusalBy } from '#lib/runtime/network/gate/credentials.ts';
+import type { Attempts } from '#lib/runtime/network/gate/gate.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
+import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 
 import { ENDED_FLIGHT, repeatedFailure } from './probe-result.ts';
 import type { Prober } from './probe-result.ts';
@@ -11,7 +13,8 @@ const STAND_IN_MS: Ms = 5000;
 
 export interface LoginPauseOptions {
   readonly clock: Clock;
-  readonly attempts: LoginAttempts;
+  readonly caller: Caller | undefined;
+  readonly attempts: Attempts;
   /** Identifies the request among those with this login at this address. */
   readonly request: string;
   /** Null: the answer doesn't refuse our credentials. */
@@ -51,7 +54,7 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
   };
   return {
     probe: (fresh, done) => {
-      const standing = attempts.standing(request, clock.mono());
+      const standing = attempts.standing(request, clock.mono(), options.caller);
       if (standing === null) {
         closeStandIn();
         return prober.probe(fresh, (answer) => {
@@ -60,7 +63,7 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
         });
       }
       const { outcome, error, status, body } =
-        refused ?? repeatedFailure(clock, standing.error, standing.kind === 'permission' ? 403 : 401);
+        refused ?? repeatedFailure(clock, standing.error, standing.status ?? 401);
       const isHeartbeat = outcome === 'ok';
       const isDue = isHeartbeat || fresh || clock.mono() - heardAt >= STAND_IN_MS;
       if (options.standIn === null || !isDue) {
@@ -70,7 +73,7 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
       }
       return (standIn ??= options.standIn(isHeartbeat)).probe(fresh, (answer) => {
         // It may come back with other accounts.
-        if (answer.outcome === 'refused') attempts.retry();
+        if (answer.outcome === 'refused') attempts.reset();
         const isThere = isHeartbeat
           ? refusalIn(answer) !== null
           : answer.outcome === 'ok' || answer.status !== null;

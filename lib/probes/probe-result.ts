@@ -3,6 +3,7 @@ import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { BLOCKED_CODE } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import type { Caller, Wait } from '#lib/runtime/network/gate/waits.ts';
 
 /** A probe in flight. */
 export interface Flight {
@@ -10,8 +11,8 @@ export interface Flight {
   expire(): void;
   /** False while the server can't be working on it, because there is no connection yet. Absent: it may be. */
   hasReachedServer?(): boolean;
-  /** Changes when the server answers one of its steps. Absent: it has only one. */
-  progress?(): unknown;
+  /** How long to await it after its timeout. Undefined: as usual. */
+  wait?(): Wait | undefined;
 }
 
 /** That of a probe that had its result at once. */
@@ -21,7 +22,7 @@ export const ENDED_FLIGHT: Flight = { expire: () => undefined };
 export const following = (current: () => Flight): Flight => ({
   expire: () => current().expire(),
   hasReachedServer: () => current().hasReachedServer?.() ?? true,
-  progress: () => current().progress?.() ?? current(),
+  wait: () => current().wait?.(),
 });
 
 /** Probes one endpoint. Most hold a connection between probes, so that a dying process is detected immediately. */
@@ -37,6 +38,9 @@ export interface Prober {
 export interface ProberOptions {
   readonly clock: Clock;
   readonly connector: Connector;
+  readonly caller?: Caller | undefined;
+  /** It is the check of a heartbeat job. Absent: false. */
+  readonly isCheck?: boolean;
   /** The held connection closed while no probe was in flight. */
   readonly onReset: () => void;
 }

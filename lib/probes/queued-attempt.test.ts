@@ -3,134 +3,68 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
-import type { ClientResult } from '#lib/model/targets/client-check.ts';
-import type { RequestKind } from '#lib/model/targets/probe.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
+import { NotSent } from '#lib/runtime/network/gate/send.ts';
+import type { Kept } from '#lib/runtime/network/gate/send.ts';
 import { WRITE } from '#lib/systems/testdata/client-check.ts';
 
-import type { Attempt, Kept } from './client-attempt.ts';
-import { runStep } from './client-step.ts';
-import { queueOf } from './member-queue.ts';
-import { attemptInTurn } from './queued-attempt.ts';
+import type { Attempt, ClientError } from './client-attempt.ts';
+import { runCheck, runStep } from './queued-attempt.ts';
 
 const start = () => {
   const connector = createConnector();
-  const place = { host: '127.0.0.1', port: 1 };
+  const place = { host: '127.0.0.1', port: 1, others: [], isTls: false, access: OPEN_ACCESS };
+  const target = { kind: 'client', system: 'any', ...place, write: WRITE, fallback: null } as const;
   const sent: { readonly signal: AbortSignal; readonly finish: () => void }[] = [];
-  const attemptOf = (did: 'read' | 'write', signal: AbortSignal): Attempt => ({
-    ...{ clock: systemClock, connector, signal },
-    target: {
-      ...{ kind: 'client', system: 'any', ...place, others: [], isTls: false, access: OPEN_ACCESS },
-      write: did === 'write' ? WRITE : null,
-      fallback: { kind: 'tcp', ...place },
-    },
-  });
-  return {
-    sent,
-    attemptOf,
-    /** Lets a check time out. @returns its outcome */
-    timeOut: async (did: 'read' | 'write', kept: Kept = {}) => {
-      const timeout = new AbortController();
-      const run = ({ signal, keepOpen }: Attempt) =>
-        new Promise<ClientResult>((resolve) => {
-          keepOpen?.(() => kept);
-          sent.push({ signal, finish: () => resolve({ outcome: 'ok', did }) });
-        });
-      const result = attemptInTurn(attemptOf(did, timeout.signal), run, { outcome: 'failed', did });
-      timeout.abort();
-      return (await result)?.outcome ?? 'no result';
-    },
-    hang: (kind: RequestKind): void => {
-      const request = { kind, name: kind, send: () => undefined, abort: () => undefined };
-      queueOf(connector, place.host, place.port).add(request);
-      queueOf(connector, place.host, place.port).keep(request);
-    },
+  const attemptOf = (signal: AbortSignal): Attempt => ({ clock: systemClock, connector, signal, target });
+  /** Begins some requests together, and lets them time out. @returns their outcomes */
+  const timeOut = async (names: string, kept: Kept = {}): Promise<string> => {
+    const timeout = new AbortController();
+    const attempt = attemptOf(timeout.signal);
+    const run = ({ signal, keepOpen }: Attempt) => {
+      keepOpen?.(() => kept);
+      return new Promise<void>((finish) => sent.push({ signal, finish }));
+    };
+    const results = names
+      .split(' ')
+      .map((name) =>
+        (name === 'step' ? runStep(attempt, 'write', run) : runCheck(attempt, name, run)).catch(
+          (cause: ClientError | NotSent) => (cause instanceof NotSent ? 'unsent' : cause.outcome),
+        ),
+      );
+    timeout.abort();
+    return (await Promise.all(results)).join(' ');
   };
+  return { sent, attemptOf, timeOut, open: () => sent.filter(({ signal }) => !signal.aborted).length };
 };
 
-test('a write that hangs stays open, and later ones fail without being sent until it has ended', async () => {
-  const { sent, timeOut } = start();
-  assert.deepEqual([await timeOut('write'), await timeOut('write')], ['failed', 'failed']);
-  assert.deepEqual(
-    sent.map(({ signal }) => signal.aborted),
-    [false],
-  );
-  sent[0]?.finish();
-  await Promise.resolve();
+test('a write that hangs stays open, and its failure stands until it has ended', async () => {
+  const { sent, open, timeOut } = start();
+  for (let i = 0; i < 4; i += 1) assert.equal(await timeOut('write'), 'failed');
+  assert.deepEqual([sent.length, open()], [2, 2]);
+  for (const { finish } of sent) finish();
+  await setImmediate();
   await timeOut('write');
-  assert.deepEqual(
-    sent.map(({ signal }) => signal.aborted),
-    [true, false],
-  );
+  assert.deepEqual([sent.length, open()], [3, 1]);
 });
 
-test('a check that wasn’t sent fails only behind a request that speaks for it', async () => {
-  for (const [hanging, read, write] of [
-    [['heartbeat', 'write'], 'failed', 'failed'],
-    [['read'], 'failed', 'failed'],
-    [['write'], 'no result', 'failed'],
-  ] as const) {
-    const { sent, timeOut, hang } = start();
-    for (const kind of hanging) hang(kind);
-    assert.deepEqual(
-      [await timeOut('read'), await timeOut('write'), sent.length],
-      [read, write, 0],
-      hanging[0],
-    );
-  }
-});
-
-test('a failing write is seen whichever other requests hang', async () => {
-  for (const hanging of [['other'], ['other', 'status'], ['heartbeat', 'heartbeat']] as const) {
-    const { sent, timeOut, hang } = start();
-    for (const kind of hanging) hang(kind);
-    assert.deepEqual([await timeOut('write'), sent.length], ['failed', 1], hanging.join());
-  }
+test('a check that wasn’t sent doesn’t fail', async () => {
+  const { sent, timeOut } = start();
+  for (let i = 0; i < 3; i += 1) assert.equal(await timeOut('read write'), 'failed unsent');
+  assert.equal(sent.length, 2);
 });
 
 test('behind a request to which nothing has come back, the server is unreachable', async () => {
   const { timeOut } = start();
-  assert.deepEqual(
-    [await timeOut('read', { isUnreached: true }), await timeOut('write')],
-    ['unreachable', 'unreachable'],
-  );
+  for (let i = 0; i < 3; i += 1) assert.equal(await timeOut('write', { isUnreached: true }), 'unreachable');
 });
 
-test('a write doesn’t go on to a member that is silent', async () => {
-  const { attemptOf, hang } = start();
-  const attempt = attemptOf('write', new AbortController().signal);
-  assert.equal(await runStep(attempt, async () => 'sent'), 'sent');
-  hang('heartbeat');
-  await assert.rejects(runStep(attempt, assert.fail as () => never), /no answer in time/);
-});
-
-test('a step that hangs stays open, and the member gets no other until it has ended', async () => {
-  const { attemptOf } = start();
-  const sent: { signal: AbortSignal; finish: () => void }[] = [];
-  const timeOut = async () => {
-    const timeout = new AbortController();
-    const step = () =>
-      runStep(attemptOf('write', timeout.signal), ({ signal, keepOpen }) => {
-        keepOpen?.(() => ({}));
-        return new Promise<void>((finish) => sent.push({ signal, finish }));
-      });
-    // The check has also been begun at another member.
-    const results = Promise.allSettled([step(), step()]);
-    await setImmediate();
-    timeout.abort();
-    return (await results).map(({ status }) => status);
-  };
-  assert.deepEqual([await timeOut(), await timeOut()].flat(), Array(4).fill('rejected'));
-  assert.deepEqual(
-    sent.map(({ signal }) => signal.aborted),
-    [false],
-  );
-  sent[0]?.finish();
-  await setImmediate();
-  await timeOut();
-  assert.deepEqual(
-    sent.map(({ signal }) => signal.aborted),
-    [true, false],
-  );
+test('a step that hangs stays open, although its check is begun twice and its other steps are answered', async () => {
+  const { sent, open, attemptOf, timeOut } = start();
+  for (let i = 0; i < 4; i += 1) {
+    await runStep(attemptOf(new AbortController().signal), 'lookup', async () => undefined);
+    assert.equal(await timeOut('step step'), 'failed failed');
+  }
+  assert.deepEqual([sent.length, open()], [2, 2]);
 });

@@ -2,30 +2,28 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import fc from 'fast-check';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { RequestQueue } from '#lib/runtime/network/gate/queue.ts';
 
-import type { ProbeAnswer, RequestKind } from '#lib/model/targets/probe.ts';
-
-import { MemberQueue } from './member-queue.ts';
 import { Landing } from './probe-result.ts';
 import { QueuedProber } from './queued-prober.ts';
-import type { QueuedOptions } from './queued-prober.ts';
 
 const TIMEOUT_MS = 2000;
 
 /** A member that answers only when the test says so, and a clock that moves only then. */
 const start = (t: TestContext) => {
   t.mock.timers.reset();
-  t.mock.timers.enable({ apis: ['setTimeout', 'setImmediate'] });
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  t.mock.method(globalThis, 'setImmediate', (work: () => void) => work());
   let now = 0;
   const clock = { wall: () => now, mono: () => now };
-  const queue = new MemberQueue();
+  const queue = new RequestQueue(clock.mono);
   const member = { isReachable: true, open: [] as { url: string; isFresh: boolean; end: () => void }[] };
   const results: string[] = [];
-  const endpoint = (url: string, kind: RequestKind, more: Partial<QueuedOptions> = {}) => {
+  const endpoint = (url: string, slot: string) => {
     const note = ({ outcome, error }: ProbeAnswer) => void results.push(error ?? `${url} ${outcome}`);
     const prober = new QueuedProber({
-      ...{ clock, queue, kind, url, timeoutMs: TIMEOUT_MS, onLate: note, ...more },
+      ...{ clock, queue: () => queue, slot, url, timeoutMs: TIMEOUT_MS },
       onReset: () => undefined,
       open: () => ({
         probe: (isFresh, done) => {
@@ -69,7 +67,7 @@ const start = (t: TestContext) => {
   };
 };
 
-test('requests take turns beside the heartbeat, and each has its whole timeout', (t) => {
+test('requests follow each other beside the heartbeat, and each has its whole timeout', (t) => {
   const { endpoint, open, answer, pass, results } = start(t);
   for (const url of ['/a', '/broken', '/b', '/c']) endpoint(url, 'other').probe();
   endpoint('/alive', 'heartbeat').probe();
@@ -89,19 +87,24 @@ test('requests take turns beside the heartbeat, and each has its whole timeout',
   ]);
 });
 
-test('a request that has timed out keeps its place until the member has finished it, and its response is dropped', (t) => {
-  const { endpoint, open, answer, pass, results } = start(t);
-  endpoint('/a', 'other').probe();
-  endpoint('/b', 'other').probe();
-  pass(50_000);
-  assert.deepEqual(results(), [
-    'no answer from /a after 2.0 s',
-    '/b wasn’t requested, because there is no answer from /a',
-  ]);
-  assert.deepEqual(open(), ['/a']);
-  answer('/a');
+test('a timeout on a reused connection isn’t reported, unless a new one times out too', (t) => {
+  const { endpoint, member, open, answer, pass, results } = start(t);
+  const [lost, idle] = [endpoint('/a', 'other'), endpoint('/b', 'other')];
+  for (const each of [lost, idle]) each.probe();
+  for (const url of ['/a', '/b']) answer(url);
+  results();
+  lost.probe();
+  pass(TIMEOUT_MS);
+  member.open[1]?.end();
+  assert.deepEqual([results(), open()], [['/a ok'], []]);
+  idle.probe();
+  assert.equal(member.open[0]?.isFresh, true, 'its connection was probably lost too');
   answer('/b');
-  assert.deepEqual(results(), ['/b ok']);
+  for (const each of [lost, idle]) each.probe();
+  pass(2 * TIMEOUT_MS);
+  assert.deepEqual(results().toSorted(), ['/b ok', 'still no answer from /a', 'still no answer from /b']);
+  for (const url of ['/a', '/b']) answer(url);
+  assert.deepEqual(results(), [], 'late responses are dropped');
 });
 
 test('a request is given up after a minute, or when the member can’t be reached', (t) => {
@@ -114,7 +117,7 @@ test('a request is given up after a minute, or when the member can’t be reache
   assert.deepEqual(open(), []);
   slow.probe();
   pass(TIMEOUT_MS);
-  queue.giveUpOverdue();
+  queue.release();
   assert.deepEqual(open(), []);
   member.isReachable = false;
   endpoint('/b', 'other').probe();
@@ -126,30 +129,11 @@ test('a request keeps its place when its endpoint is no longer probed', (t) => {
   const { endpoint, open, answer, results } = start(t);
   const [sent, waiting] = [endpoint('/a', 'other'), endpoint('/b', 'other')];
   for (const each of [sent, waiting, endpoint('/c', 'other')]) each.probe();
-  sent.close();
   waiting.close();
-  assert.deepEqual(open(), ['/a']);
+  sent.close();
+  assert.deepEqual(open(), ['/a', '/c']);
   answer('/a');
   assert.deepEqual([open(), results()], [['/c'], []]);
-});
-
-test('a client check that hangs holds up no endpoint, and isn’t blamed for a wait', (t) => {
-  const { endpoint, answer, pass, results, queue } = start(t);
-  const check = {
-    kind: 'write',
-    name: 'the write check',
-    send: () => undefined,
-    abort: () => undefined,
-  } as const;
-  queue.add(check);
-  queue.keep(check);
-  const urls = ['/a', '/b', '/c'];
-  for (const url of urls) endpoint(url, 'other').probe();
-  for (const url of urls) {
-    pass(TIMEOUT_MS - 100);
-    answer(url);
-  }
-  assert.deepEqual(results(), ['/a ok', '/b ok', '/c ok']);
 });
 
 test('after any number of timeouts, a recovery is seen by the next probe', (t) => {
@@ -167,71 +151,17 @@ test('after any number of timeouts, a recovery is seen by the next probe', (t) =
 test('a heartbeat that has timed out is repeated over a new connection', (t) => {
   const { endpoint, member, answer, pass, results } = start(t);
   const alive = endpoint('/alive', 'heartbeat');
-  for (let i = 0; i < 5; i += 1) {
+  for (let i = 0; i < 3; i += 1) {
+    if (i > 0) pass(TIMEOUT_MS);
     alive.probe();
-    pass(TIMEOUT_MS);
   }
   assert.deepEqual(
     member.open.map(({ isFresh }) => isFresh),
     [false, true],
   );
   assert.equal(results().at(-1), 'still no answer from /alive');
-  for (let i = 0; i < 3; i += 1) answer('/alive');
+  for (let i = 0; i < 2; i += 1) answer('/alive');
+  alive.probe();
+  answer('/alive');
   assert.deepEqual(results(), ['/alive ok']);
-});
-
-test('a status is read beside a request that hangs, but only while it is answered itself', (t) => {
-  const { endpoint, open, answer, pass } = start(t);
-  const status = endpoint('/status', 'status');
-  status.probe();
-  answer('/status');
-  endpoint('/store', 'other').probe();
-  pass(TIMEOUT_MS);
-  status.probe();
-  assert.deepEqual(open(), ['/store', '/status']);
-  pass(TIMEOUT_MS);
-  answer('/status');
-  status.probe();
-  endpoint('/alive', 'heartbeat').probe();
-  assert.deepEqual(open(), ['/store', '/alive']);
-});
-
-test('each replacement of a request is awaited twice as long, until one is answered in time', (t) => {
-  const { endpoint, open, answer, pass } = start(t);
-  const slow = endpoint('/a', 'other');
-  const minutesKept = (): number => {
-    slow.probe();
-    pass(TIMEOUT_MS);
-    let minutes = 0;
-    for (; open().length > 0; minutes += 1) pass(60_000);
-    return minutes;
-  };
-  assert.deepEqual([minutesKept(), minutesKept(), minutesKept(), minutesKept()], [1, 2, 4, 8]);
-  slow.probe();
-  answer('/a');
-  assert.equal(minutesKept(), 1);
-});
-
-test('in any order of probes and responses, two requests are open at most, and the queue drains', (t) => {
-  const kinds = ['heartbeat', 'heartbeat', 'status', 'other', 'other'] as const;
-  const action = fc.tuple(fc.constantFrom('probe', 'answer', 'pass'), fc.nat(kinds.length - 1));
-  fc.assert(
-    fc.property(fc.array(action, { maxLength: 40, size: 'max' }), (actions) => {
-      const { endpoint, member, pass, results } = start(t);
-      const endpoints = kinds.map((kind, i) => endpoint(`/${i}`, kind));
-      for (const [what, i] of actions) {
-        if (what === 'probe') endpoints[i]?.probe();
-        else if (what === 'answer') member.open[i % 2]?.end();
-        else pass(1000 * i);
-        assert.ok(member.open.length <= 2);
-      }
-      while (member.open.length > 0) member.open[0]?.end();
-      pass(60_000);
-      results();
-      for (const each of endpoints) each.probe();
-      while (member.open.length > 0) member.open[0]?.end();
-      assert.deepEqual(results().toSorted(), ['/0 ok', '/1 ok', '/2 ok', '/3 ok', '/4 ok']);
-    }),
-    { seed: 1, numRuns: 100 },
-  );
 });

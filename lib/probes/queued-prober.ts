@@ -1,17 +1,14 @@
-import type { ProbeAnswer, RequestKind } from '#lib/model/targets/probe.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { timerMs } from '#lib/model/time.ts';
-import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { QueuedRequest, RequestQueue } from '#lib/runtime/network/gate/queue.ts';
 
-import type { MemberQueue, QueuedRequest } from './member-queue.ts';
 import { Landing, messageOf } from './probe-result.ts';
-import type { Flight, Prober } from './probe-result.ts';
+import type { Flight, Prober, ProberOptions } from './probe-result.ts';
 
-type Done = (answer: ProbeAnswer) => void;
-
-export interface QueuedOptions {
-  readonly clock: Clock;
-  readonly queue: MemberQueue;
-  readonly kind: RequestKind;
+export interface QueuedOptions extends Omit<ProberOptions, 'connector'> {
+  readonly queue: () => RequestQueue;
+  readonly slot: string;
   /** Without secrets. */
   readonly url: string;
   /** Counted from when the request is sent. */
@@ -20,175 +17,140 @@ export interface QueuedOptions {
   readonly closesAtTimeout?: boolean;
   /** Creates a prober with a connection of its own. */
   readonly open: (onReset: () => void) => Prober;
-  readonly onReset: () => void;
-  /** Gets the result of a request that was sent after its probe had been reported as timed out. */
-  readonly onLate: Done;
 }
 
-class Request implements QueuedRequest {
-  /** Null: it waits for its turn. */
-  sentAt: Ms | null = null;
-  flight: Flight | null = null;
-  timer: NodeJS.Timeout | undefined;
-  isFresh = false;
-  /** Set once nobody waits for it: its connection, which is closed when it ends. */
-  kept: Prober | null = null;
-  readonly kind: RequestKind;
-  readonly name: string;
-  readonly #prober: QueuedProber;
-
-  constructor(prober: QueuedProber, kind: RequestKind, url: string) {
-    this.#prober = prober;
-    this.kind = kind;
-    this.name = url;
-  }
-
-  send(): void {
-    this.#prober.send(this);
-  }
-
-  abort(): void {
-    this.#prober.giveUp(this);
-  }
-
-  progress(): unknown {
-    return this.flight?.progress?.();
-  }
+interface Request extends QueuedRequest {
+  readonly queue: RequestQueue;
+  readonly done: (answer: ProbeAnswer) => void;
+  /** Null: it is still in the queue. */
+  sentAt: Ms | null;
+  flight: Flight | null;
+  connection: Prober | null;
+  isReused: boolean;
 }
 
-/**
- * Probes an endpoint of a member, in turn with its others. A request that times out is reported, but stays open, because
- * only its end shows that the member has finished it. Its response is outdated by then, and is dropped.
- */
+/** Probes an endpoint of a member through its queue. A response that comes after its timeout is outdated, and is dropped. */
 export class QueuedProber implements Prober, Flight {
-  #prober: Prober | null = null;
-  /** The request that waits for its turn, or for its response. */
+  #connection: Prober | null = null;
+  /** When that last carried a response; null: its last request got none. */
+  #answeredAt: Ms | null = null;
   #request: Request | null = null;
-  /** Null: no probe waits for a result. */
-  #done: Done | null = null;
-  /** Whether its last request was answered in time. */
-  #isAnswering = false;
+  #timer: NodeJS.Timeout | undefined;
   readonly #options: QueuedOptions;
 
   constructor(options: QueuedOptions) {
     this.#options = options;
   }
 
-  probe(fresh: boolean, done: Done): Flight {
-    const { queue, kind, url } = this.#options;
-    this.#done = done;
-    if (this.#request !== null) this.#request.isFresh ||= fresh;
-    else {
-      // A status that may hang must not take the heartbeat's place.
-      this.#request = new Request(this, kind === 'status' && !this.#isAnswering ? 'other' : kind, url);
-      this.#request.isFresh = fresh;
-      queue.add(this.#request);
-    }
+  probe(fresh: boolean, done: (answer: ProbeAnswer) => void): Flight {
+    const { slot, url: name, caller } = this.#options;
+    const queue = this.#options.queue();
+    const request: Request = {
+      slot,
+      name,
+      caller,
+      queue,
+      done,
+      sentAt: null,
+      flight: null,
+      connection: null,
+      isReused: false,
+      send: () => this.#send(request, fresh),
+      hold: (by) => this.#hold(request, by.name),
+      abort: () => {
+        request.flight?.expire();
+        request.connection?.close();
+      },
+    };
+    this.#request = request;
+    queue.add(request);
     return this;
   }
 
-  /** The time in the queue isn't held against the member, unless it is spent behind a request that has timed out. */
+  /** The time in the queue isn't held against the member. */
   expire(): void {
-    const { queue, url } = this.#options;
+    const { clock, url, timeoutMs, closesAtTimeout = false } = this.#options;
     const request = this.#request;
     if (request === null) return;
-    const overdue = queue.blocker();
-    if (request.sentAt !== null) this.#timeOutWhenDue(request);
-    else if (overdue === undefined) this.#expireIn(request, this.#options.timeoutMs);
-    else if (overdue.name === url) this.#reportTimeout(`still no answer from ${url}`);
-    else this.#reportTimeout(`${url} wasn’t requested, because there is no answer from ${overdue.name}`);
+    const sentAt = request.sentAt ?? clock.mono();
+    const leftMs = sentAt + timeoutMs - clock.mono();
+    if (leftMs > 0) {
+      // After a stall of this thread, responses that have arrived are read first.
+      this.#timer = setTimeout(() => setImmediate(() => this.expire()), Math.ceil(timerMs(leftMs))).unref();
+      return;
+    }
+    if (closesAtTimeout || request.flight?.hasReachedServer?.() === false) return request.flight?.expire();
+    this.#keep(request, sentAt);
+    // The timeout may be that of the connection. A heartbeat is repeated anyway, and its silence is what counts.
+    if (request.isReused && request.slot !== 'heartbeat') return this.probe(true, request.done).expire();
+    const landing = new Landing(clock, request.done, sentAt);
+    landing.land('timeout', `no answer from ${url} after ${landing.elapsedText()}`);
   }
 
   close(): void {
     const request = this.#request;
-    this.#done = null;
-    if (request?.sentAt != null && request.flight?.hasReachedServer?.() !== false) return this.#keep(request);
+    if (request?.sentAt != null && request.flight?.hasReachedServer?.() !== false)
+      return this.#keep(request, request.sentAt);
     this.#forget();
-    this.#prober?.close();
-    if (request !== null) this.#options.queue.remove(request);
+    this.#connection?.close();
+    request?.queue.end(request);
   }
 
-  /** For its queue. */
-  send(request: Request): void {
-    const { clock, queue, timeoutMs } = this.#options;
+  #send(request: Request, fresh: boolean): void {
+    const { clock } = this.#options;
+    const { slots } = request.queue;
+    const end = (answer: ProbeAnswer): void => this.#end(request, answer);
+    // If another connection was lost without a sign, this one probably was too.
+    const isFresh = fresh || slots.isSilent('heartbeat') || (this.#answeredAt ?? Infinity) < slots.lostAt;
     request.sentAt = clock.mono();
-    if (this.#done === null) this.#expireIn(request, timeoutMs);
+    request.isReused = !isFresh && this.#answeredAt !== null;
     try {
-      // If the heartbeat's connection was lost without a sign, the others probably were too.
-      const isFresh = request.isFresh || queue.isSilent();
-      request.flight = (this.#prober ??= this.#open()).probe(isFresh, (answer) => this.#end(request, answer));
+      request.connection = this.#connection ??= this.#open();
+      request.flight = request.connection.probe(isFresh, end);
     } catch (cause) {
-      const landing = new Landing(clock, (answer) => this.#end(request, answer));
-      landing.land('unreachable', `the probe could not be sent: ${messageOf(cause)}`);
+      new Landing(clock, end).land('unreachable', `the probe could not be sent: ${messageOf(cause)}`);
     }
-  }
-
-  /** For its queue. */
-  giveUp(request: Request): void {
-    request.flight?.expire();
-    request.kept?.close();
-    this.#options.queue.remove(request);
   }
 
   #open(): Prober {
-    const prober: Prober = this.#options.open(() => {
-      if (this.#prober === prober) this.#options.onReset();
+    const connection: Prober = this.#options.open(() => {
+      if (this.#connection === connection) this.#options.onReset();
     });
-    return prober;
+    return connection;
+  }
+
+  #hold({ name, done }: Request, by: string): void {
+    const error =
+      by === name
+        ? `still no answer from ${name}`
+        : `${name} wasn’t requested, because there is no answer from ${by}`;
+    this.#forget();
+    new Landing(this.#options.clock, done).land('timeout', error);
   }
 
   #end(request: Request, answer: ProbeAnswer): void {
-    const { queue } = this.#options;
-    if (request !== this.#request) {
-      queueMicrotask(() => request.kept?.close()); // it is still handling this answer
-      return queue.remove(request);
-    }
+    const isAnswered =
+      (answer.outcome === 'ok' || answer.outcome === 'http-status') && answer.isRepeated !== true;
+    const isAwaited = request === this.#request;
+    if (isAwaited) this.#forget();
+    request.queue.end(request, isAnswered);
+    if (!isAwaited) return queueMicrotask(() => request.connection?.close()); // it is still handling this answer
+    this.#answeredAt = isAnswered ? Math.max(answer.monoAt, request.queue.slots.lostAt) : null;
+    request.done(answer);
+  }
+
+  #keep(request: Request, sentAt: Ms): void {
     this.#forget();
-    this.#isAnswering = answer.outcome !== 'timeout';
-    queue.remove(request, this.#isAnswering);
-    this.#report(answer);
-  }
-
-  #timeOutWhenDue(request: Request): void {
-    const { clock, url, timeoutMs, closesAtTimeout = false } = this.#options;
-    const sentAt = request.sentAt ?? 0;
-    const elapsedMs = clock.mono() - sentAt;
-    if (elapsedMs < timeoutMs) return this.#expireIn(request, timeoutMs - elapsedMs);
-    if (request.flight?.hasReachedServer?.() === false) return request.flight.expire();
-    if (closesAtTimeout) return request.flight?.expire();
-    this.#keep(request);
-    this.#reportTimeout(`no answer from ${url} after ${(elapsedMs / 1000).toFixed(1)} s`, sentAt);
-  }
-
-  /** After a stall of this thread, responses that have arrived are read first. */
-  #expireIn(request: Request, ms: Ms): void {
-    const expire = (): void => {
-      if (request === this.#request) this.expire();
-    };
-    clearTimeout(request.timer);
-    request.timer = setTimeout(() => setImmediate(expire), Math.ceil(timerMs(ms))).unref();
-  }
-
-  #keep(request: Request): void {
-    this.#forget();
-    this.#isAnswering = false;
-    request.kept = this.#prober;
-    this.#prober = null;
-    this.#options.queue.keep(request);
+    this.#connection = this.#answeredAt = null;
+    request.queue.keep(
+      request,
+      request.flight?.wait?.() ?? (request.slot === 'heartbeat' ? 'heartbeat' : 'request'),
+      sentAt,
+    );
   }
 
   #forget(): void {
-    if (this.#request?.timer !== undefined) clearTimeout(this.#request.timer);
+    clearTimeout(this.#timer);
     this.#request = null;
-  }
-
-  #report(answer: ProbeAnswer): void {
-    const done = this.#done ?? this.#options.onLate;
-    this.#done = null;
-    done(answer);
-  }
-
-  #reportTimeout(error: string, sentAt?: Ms): void {
-    new Landing(this.#options.clock, (answer) => this.#report(answer), sentAt).land('timeout', error);
   }
 }

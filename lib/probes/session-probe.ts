@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 
+import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
 import { Landing } from './probe-result.ts';
@@ -29,6 +30,8 @@ export interface SessionKind {
     readonly isRejection?: boolean;
   };
   readonly onTimeout?: () => void;
+  /** How long to await a request after its timeout. Absent: as usual. */
+  readonly waitOf?: (socket: Socket) => Wait;
 }
 
 const toJson = (value: object): Uint8Array =>
@@ -39,7 +42,7 @@ const toJson = (value: object): Uint8Array =>
 /** Sends requests over one session, which is held between probes. */
 export const createSessionProber = (
   { host, port }: { readonly host: string; readonly port: number },
-  { open: openSession, describe, onTimeout }: SessionKind,
+  { open: openSession, describe, onTimeout, waitOf }: SessionKind,
   { clock, onReset }: ProberOptions,
 ): Prober => {
   const where = `${host}:${port}`;
@@ -104,7 +107,7 @@ export const createSessionProber = (
           else used.stop.abort();
         },
         hasReachedServer: () => socket?.connecting === false,
-        progress: () => socket?.bytesRead,
+        wait: () => (socket === null ? undefined : waitOf?.(socket)),
       };
     },
     close: () => {

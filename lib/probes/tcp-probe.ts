@@ -16,7 +16,7 @@ const NOT_MYSQL = 'it isn’t MySQL or MariaDB; remove the login from the check'
  */
 export const createTcpProber = (
   { host, port }: { readonly host: string; readonly port: number },
-  { clock, connector }: ProberOptions,
+  { clock, connector, caller }: ProberOptions,
   login?: Login,
 ): Prober => {
   const where = `${host}:${port}`;
@@ -28,7 +28,7 @@ export const createTcpProber = (
   return {
     probe: (_fresh, done) => {
       const greeter = greeterOf(connector, host, port);
-      if (!greeter.mayConnect(login)) {
+      if (!greeter.mayConnect(login, caller)) {
         done(paused(greeter.pauseReason(login) ?? ''));
         return ENDED_FLIGHT;
       }
@@ -61,6 +61,7 @@ export const createTcpProber = (
           socket.destroy();
         },
         hasReachedServer: () => isAccepted,
+        wait: () => 'ungreeted',
       };
     },
     close: () => undefined,

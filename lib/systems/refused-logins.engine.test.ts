@@ -87,7 +87,7 @@ for (const [system, start] of Object.entries(REFUSING))
     for (; now < 3_600_000; now += now < 60_000 ? 2000 : 60_000) await round();
     const before = logins();
     assert.ok(before >= 5 && before <= 18, `${before} logins in an hour`);
-    options.connector.logins.retry();
+    options.connector.gate.endWaits();
     await round();
     assert.ok(logins() > before);
   });

@@ -12,7 +12,6 @@ import { createProbes } from '#lib/detection/service/probes.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
-import { queueOf } from '#lib/probes/member-queue.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
@@ -124,7 +123,7 @@ const watch = async (t: TestContext, system: System) => {
   };
   // Libraries must not load while the clock runs.
   await Promise.all(specs.map(({ target }) => probeOnce(target, 60_000, { clock, connector })));
-  connector.logins.retry();
+  connector.gate.endWaits();
 
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const answers = new Map(specs.map((spec) => [spec, [] as ProbeAnswer[]]));
@@ -172,8 +171,10 @@ const watch = async (t: TestContext, system: System) => {
 
   slow.state.isSlow = database.state.isSlow = false;
   for (const each of [slow, database]) each.finishUntil(Infinity);
-  const queues = [slow, database].map(({ port }) => queueOf(connector, '127.0.0.1', port));
-  const isFree = (): boolean => queues.every((queue) => queue.overdue().length + queue.steps.size === 0);
+  const queues = [slow, database].map(({ port }) =>
+    connector.gate.queue(`127.0.0.1:${port}`, clock, { cluster: 'slow' }),
+  );
+  const isFree = (): boolean => queues.every((queue) => queue.slots.overdue.length === 0);
   await eventually('the late answers', isFree, 60_000, 0);
   const longestMs = Math.max(...specs.map(({ intervalMs }) => intervalMs));
   while (now <= RECOVERY_AT + longestMs) await step(() => true);

@@ -11,7 +11,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { requestOnce } from '#lib/runtime/network/request-once.ts';
 import type { Answer } from '#lib/runtime/network/request-once.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { addressOfUrl } from '#lib/runtime/network/refused-logins.ts';
+import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import { missingAccess } from './missing-access.ts';
@@ -106,7 +106,7 @@ const detectAny = async (
   const { scheme, address } = target;
   const member = { scheme, address, access } as const;
   // The user may have corrected the account at the server.
-  connector.logins.at(addressOfUrl(new URL(`${scheme}://${address}`)), access).retry();
+  connector.gate.attempts(addressOfUrl(new URL(`${scheme}://${address}`)), access).reset();
   const request = requestByProbe(member, connector, { wall: now, mono: now });
   const { protocol, error, isOpen, isBanned } = await detectProtocol(member, request, connector, true);
   if (!isOpen) return { found: [], status: null, error };
@@ -148,7 +148,7 @@ const detectByHttp = async (
       now,
     );
   // Dozens of requests with a wrong password could lock the account.
-  const attempts = connector.logins.at(addressOfUrl(url), access);
+  const attempts = connector.gate.attempts(addressOfUrl(url), access);
   const get = async (path: string): Promise<Answer> => {
     const answer = await getWith(unasked(access), path);
     if (!answer.ok || !isAsked(access, answer.status) || attempts.standing(path, now()) !== null)

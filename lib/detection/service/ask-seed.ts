@@ -81,7 +81,8 @@ export const askSeed = async (
     origin: `${cluster.scheme}://${address}`,
     adapters: known === null ? [...SYSTEMS, etcdByMetrics] : [known],
     request:
-      requestTo?.(address) ?? requestByProbe(member, connector, clock, known === null ? 'unknown' : 'known'),
+      requestTo?.(address) ??
+      requestByProbe(member, connector, clock, { cluster: cluster.name, isKnown: known !== null }),
     cluster: cluster.name,
   };
   try {

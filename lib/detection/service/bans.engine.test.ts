@@ -28,7 +28,15 @@ const check = (t: TestContext, port: number, target: ProbeTarget = { kind: 'tcp'
   const prober = createPlannedProber(target, {
     clock: { wall: () => now, mono: () => now },
     connector,
-    spec: { endpoint: 'liveness', url: 'check', intervalMs: 1000, timeoutMs: 900, deadlineMs: 600_000 },
+    spec: {
+      key: 'check',
+      reads: null,
+      endpoint: 'liveness',
+      url: 'check',
+      intervalMs: 1000,
+      timeoutMs: 900,
+      deadlineMs: 600_000,
+    },
     index: 0,
     onLate: () => undefined,
     onReset: () => undefined,

@@ -38,7 +38,15 @@ const start = async (t: TestContext, login = {}, greeting: Buffer | string = MYS
     {
       clock: { wall: () => now, mono: () => now },
       connector,
-      spec: { endpoint: 'liveness', url: 'check', intervalMs: 5000, timeoutMs: 900, deadlineMs: 600_000 },
+      spec: {
+        key: 'check',
+        reads: null,
+        endpoint: 'liveness',
+        url: 'check',
+        intervalMs: 5000,
+        timeoutMs: 900,
+        deadlineMs: 600_000,
+      },
       index: 0,
       onLate: () => undefined,
       onReset: () => undefined,
@@ -85,7 +93,7 @@ test(
       await loginsArrive(count);
     }
     for (let i = 0; i < 10; i += 1) assert.match(await probe(600_000), /^paused/);
-    connector.logins.retry();
+    connector.gate.endWaits();
     assert.match(await probe(), /^paused/);
     assert.equal((await greeterOf(connector, host, port).learn(t.signal))?.protocol, 'mysql');
     assert.equal(seen.connections, 2);
@@ -130,7 +138,7 @@ test('a server that has died in the pause fails each check from then on', async 
 
 test('a reload grants a try', async (t) => {
   const { probe, connector, seen } = await startPaused(t);
-  connector.logins.retry();
+  connector.gate.endWaits();
   await probe();
   assert.equal(seen.connections, 3);
 });

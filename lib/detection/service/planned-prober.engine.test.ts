@@ -30,7 +30,15 @@ const start = async (context: TestContext, check?: { contains: string }) => {
     {
       clock: { wall: () => world.now, mono: () => world.now },
       connector: createConnector(),
-      spec: { endpoint: 'liveness', url, intervalMs: 1000, timeoutMs: 1000, deadlineMs: 600_000 },
+      spec: {
+        key: 'check',
+        reads: null,
+        endpoint: 'liveness',
+        url,
+        intervalMs: 1000,
+        timeoutMs: 1000,
+        deadlineMs: 600_000,
+      },
       index: 4,
       onLate: (answer) => seen.emit('late', answer),
       onReset: () => seen.emit('reset'),

@@ -8,7 +8,6 @@ import type { Greeter } from '#lib/probes/greetings/greeter.ts';
 import { countsConnections } from '#lib/probes/greetings/greeting.ts';
 import { WrongPortGuard } from '#lib/probes/greetings/wrong-port.ts';
 import { HostConfirmation, withConfirmation } from '#lib/probes/host-confirmation.ts';
-import { queueOf } from '#lib/probes/member-queue.ts';
 import { provisionalTimeout } from '#lib/probes/probe-result.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import { createProber, createQueuedProber } from '#lib/systems/service/probers.ts';
@@ -16,7 +15,10 @@ import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
 import { socketOf } from '#lib/systems/service/socket-of.ts';
 
 export interface PlannedProberOptions extends ProberOptions {
-  readonly spec: Pick<ProbeSpec, 'endpoint' | 'url' | 'deadlineMs' | 'turn' | 'intervalMs' | 'timeoutMs'>;
+  readonly spec: Pick<
+    ProbeSpec,
+    'key' | 'reads' | 'endpoint' | 'url' | 'deadlineMs' | 'turn' | 'intervalMs' | 'timeoutMs'
+  >;
   /** Its position in the plan, which spreads new connections evenly over time. */
   readonly index: number;
   /** Gets results that belong to no probe in flight. */
@@ -56,11 +58,13 @@ export const confirmationOf = (
 };
 
 const createUnguarded = (target: ProbeTarget, options: PlannedProberOptions): Prober => {
-  const { spec, index, clock, onLate } = options;
+  const { spec, index, clock, connector, caller, onLate } = options;
   if (spec.deadlineMs !== undefined)
     return new CheckProber({
       clock,
-      open: () => createProber(target, options),
+      caller,
+      queue: () => connector.gate.queue(spec.key, clock),
+      open: () => createProber(target, { ...options, isCheck: true }),
       confirm: (onLost) => confirmationOf(target, options, onLost),
       url: maskQuery(spec.url),
       deadlineMs: spec.deadlineMs,
@@ -71,14 +75,17 @@ const createUnguarded = (target: ProbeTarget, options: PlannedProberOptions): Pr
       onLate,
     });
   const { turn } = spec;
+  // An endpoint that isn't read is only asked to find out when it is back.
+  const isVital = turn?.kind === 'status' || spec.reads === null;
   const prober =
     turn === undefined
       ? createProber(target, options)
-      : createQueuedProber(target, { ...spec, turn }, options);
+      : createQueuedProber(target, { ...spec, turn }, { ...options, isVital });
   const confirmation = spec.endpoint === 'liveness' ? confirmationOf(target, options, onLate) : null;
   if (confirmation === null) return prober;
   return withConfirmation(prober, confirmation, () => {
-    if (turn !== undefined) queueOf(options.connector, turn.host, turn.port).giveUpOverdue();
+    // Its overdue requests may never have arrived, and TCP would resend them only long after the network is back.
+    if (turn !== undefined) connector.gate.queue(`${turn.host}:${turn.port}`, clock, caller).release();
   });
 };
 

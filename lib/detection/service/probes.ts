@@ -23,6 +23,8 @@ export interface Probes {
   sync(specs: readonly ProbeSpec[]): void;
   /** Probes an endpoint now, over a new connection when `fresh`; ignored while a probe is in flight. */
   now(key: string, fresh: boolean): void;
+  /** Lets the next probe of an endpoint through, if the gate has held back its last one. */
+  endWait(key: string): void;
   /** Schedules an extra probe of an endpoint after a delay. */
   soon(key: string, afterMs: Ms, fresh: boolean): void;
   readonly counters: Readonly<ProbeCounters>;
@@ -194,6 +196,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
       const entry = running.get(key);
       if (entry !== undefined) extra(entry, fresh);
     },
+    endWait: (key) => running.get(key)?.held?.end(),
     soon: (key, afterMs, fresh) => {
       const entry = running.get(key);
       if (entry === undefined) return;

@@ -1,3 +1,4 @@
+import type { Hold } from '#lib/model/targets/hold.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Timer } from '#lib/runtime/wheel.ts';
@@ -15,6 +16,8 @@ export interface Running {
   /** Null: not probed yet, or it couldn't be created. */
   prober: Prober | null;
   isInFlight: boolean;
+  /** Why the gate has held back its last probe, and what ends that wait; null: it hasn't. */
+  held: { readonly hold: Hold; readonly end: () => void } | null;
   freshNext: boolean;
   /** Whether its last probe failed. */
   isFailing: boolean;
@@ -25,7 +28,7 @@ export interface Running {
   /** Whether its connection was closed since the last response. */
   isReset: boolean;
   resetsIgnoredUntil: Ms;
-  /** The same, or its last probe found the connection closed or refused. */
+  /** Whether its next probe needs a new connection, because the last one was closed or refused. */
   isClosed: boolean;
   /** For an endpoint of a member: the last tick at which it was probed, or another member was for it. */
   scheduledAt: Ms;
@@ -47,6 +50,7 @@ export const runningOf = (spec: ProbeSpec): Running => ({
   isRemoved: false,
   prober: null,
   isInFlight: false,
+  held: null,
   freshNext: false,
   isFailing: false,
   refusedAt: null,

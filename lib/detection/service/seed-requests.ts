@@ -5,7 +5,6 @@ import { unasked } from '#lib/model/targets/withheld-credentials.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
 import { wrongPortError } from '#lib/probes/greetings/wrong-port.ts';
-import { queueOf } from '#lib/probes/member-queue.ts';
 import { repeatedFailure } from '#lib/probes/probe-result.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { probeOnce } from '#lib/systems/service/probe-once.ts';
@@ -14,12 +13,8 @@ import { socketOf } from '#lib/systems/service/socket-of.ts';
 
 import type { RequestEndpoint } from './query-seed.ts';
 
-/**
- * How requests share an address with our others.
- * - `once`: they don't, because a user has asked what runs there, and waits for the result.
- * - `known`, `unknown`: they take turns, and the system at the address is known or not.
- */
-type Sharing = 'once' | 'known' | 'unknown';
+/** The cluster whose queue the requests join, and whether its system is known. Null: a user waits for the result. */
+type Sharing = { readonly cluster: string; readonly isKnown: boolean } | null;
 
 /** A busy member takes a while to check a password. */
 const LOGIN_MS = 2000;
@@ -41,26 +36,17 @@ const requestOnce =
     );
     if (wrongPort !== null)
       return Promise.resolve(repeatedFailure(clock, `${host}:${port}: ${wrongPort}`, null));
-    if (sharing === 'once') return probeOnce(target, timeoutMs, { clock, connector });
+    if (sharing === null) return probeOnce(target, timeoutMs, { clock, connector });
     const turn = turnOf(member, 'other');
-    const overdue = queueOf(connector, turn.host, turn.port).blocker();
-    // Waiting for each of many requests would hold up the other seeds of the cluster.
-    if (overdue !== undefined)
-      return Promise.resolve({
-        outcome: 'timeout',
-        error: `no answer from ${overdue.name}`,
-        body: null,
-        status: null,
-      });
     // A server may wait forever for the rest of a request in another protocol. MySQL has greeted, and may delay its refusal.
     const isUnderstood =
       'path' in endpoint || ('protocol' in endpoint && ['any', 'mysql'].includes(endpoint.protocol));
-    const closesAtTimeout = sharing === 'unknown' && (!isUnderstood || endpoint.port !== undefined);
+    const closesAtTimeout = !sharing.isKnown && (!isUnderstood || endpoint.port !== undefined);
     return probeOnce(target, timeoutMs, { clock, connector }, (_target, options) =>
       createQueuedProber(
         target,
         { url, timeoutMs, turn },
-        { ...options, closesAtTimeout, onLate: () => undefined },
+        { ...options, closesAtTimeout, caller: sharing, isVital: true },
       ),
     );
   };
@@ -76,7 +62,7 @@ export const requestByProbe = (
   member: MemberAccess,
   connector: Connector,
   clock: Clock,
-  sharing: Sharing = 'once',
+  sharing: Sharing = null,
 ): RequestEndpoint => {
   const request = requestOnce(member, connector, clock, sharing);
   const withoutLogin = requestOnce({ ...member, access: unasked(member.access) }, connector, clock, sharing);

@@ -93,6 +93,14 @@ export const createSend = (
     options.proberOf(entry.spec.target, {
       clock,
       connector: options.connector,
+      caller: {
+        cluster: entry.spec.job,
+        onHold: (hold, end) => {
+          // A write may be held back at several members.
+          const before = entry.held;
+          entry.held = { hold: before?.hold ?? hold, end: () => (before?.end(), end()) };
+        },
+      },
       spec: entry.spec,
       index: entry.index,
       onLate: (answer) => deliver(entry, answer),
@@ -115,9 +123,11 @@ export const createSend = (
     counters.probes += 1;
     if (waiting.size > 0) waiting.delete(entry);
     entry.isInFlight = true;
+    entry.held = null;
     volley.waiting += 1;
     let landed = false;
-    const land = (answer: ProbeAnswer): void => {
+    const land = (given: ProbeAnswer): void => {
+      const answer = entry.held === null ? given : { ...given, hold: entry.held.hold };
       landed = true;
       entry.isInFlight = false;
       volley.flights[position] = null;
@@ -133,7 +143,7 @@ export const createSend = (
       if (answer.error !== null && isOutOfFiles(answer.error)) return wait(entry);
       entry.isFailing = answer.outcome !== 'ok';
       stopped.note(entry, answer);
-      if (entry.isFailing) counters.failed += 1;
+      if (entry.isFailing) counters.failed += Number(entry.held === null);
       else if (entry.isReset) entry.resetsIgnoredUntil = clock.mono() + CLOSES_IDLE_MS;
       if (entry.isClosed && !entry.isFailing) admission.noteReconnected(answer.monoAt);
       entry.isReset = false;

@@ -81,7 +81,7 @@ export const kubernetesDiscovery = discoveryKind({
       const { names, own_namespace: isOwn } = settings.namespaces;
       const namespaces = isOwn ? [...names, readFileSync(OWN_NAMESPACE, 'utf8').trim()] : names;
       const server = settings.api_server ?? settings.kubeconfig_file ?? 'kubernetes';
-      const attempts = context.connector.logins.at(server, context.access);
+      const attempts = context.connector.gate.attempts(server, context.access);
       const publish = (): void => {
         settling = null;
         const current = followed.map(([resource, objects]) => [resource, objects.current()] as const);

@@ -4,8 +4,8 @@ import type { KubeConfig, KubernetesObject, ListWatch } from '@kubernetes/client
 import { codeOf } from '#lib/model/code-of.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { refusalBy } from '#lib/runtime/network/refused-logins.ts';
-import type { LoginAttempts } from '#lib/runtime/network/refused-logins.ts';
+import { refusalBy } from '#lib/runtime/network/gate/credentials.ts';
+import type { Attempts } from '#lib/runtime/network/gate/gate.ts';
 
 /** A kind of object: where the API lists it, and how the API calls it. */
 interface Resource {
@@ -61,7 +61,7 @@ export const followObjects = <T extends KubernetesObject>(
   { resource, namespaces, labelSelector, fieldSelector }: Selection,
   onChange: (object: T | null) => void,
   onError: (error: string) => void,
-  { signal, attempts }: { readonly signal: AbortSignal; readonly attempts: LoginAttempts },
+  { signal, attempts }: { readonly signal: AbortSignal; readonly attempts: Attempts },
 ): FollowedObjects<T> => {
   const { group, plural, kind, isNamespaced }: Resource = RESOURCES[resource];
   const api = library.KubernetesObjectApi.makeApiClient(connection);

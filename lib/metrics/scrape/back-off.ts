@@ -1,6 +1,7 @@
+import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { refusalBy } from '#lib/runtime/network/refused-logins.ts';
-import type { LoginAttempts } from '#lib/runtime/network/refused-logins.ts';
+import { asRefusalOfCheck, refusalBy } from '#lib/runtime/network/gate/credentials.ts';
+import type { Attempts } from '#lib/runtime/network/gate/gate.ts';
 
 import type { HttpClient } from './client.ts';
 
@@ -8,14 +9,19 @@ import type { HttpClient } from './client.ts';
  * Asks ever more rarely while a target rejects our credentials. In between, its refusal stands, so `up` has no gaps.
  * @param now monotonic
  */
-export const withBackOff = (client: HttpClient, attempts: LoginAttempts, now: () => Ms): HttpClient => ({
+export const withBackOff = (
+  client: HttpClient,
+  attempts: Attempts,
+  access: Access,
+  now: () => Ms,
+): HttpClient => ({
   get: (request, done) => {
     const { href } = request.url;
     const standing = attempts.standing(href, now());
     if (standing !== null) {
       done({
         ok: true,
-        status: standing.kind === 'login' ? 401 : 403,
+        status: standing.status ?? 401,
         contentType: null,
         body: new Uint8Array(),
       });
@@ -23,7 +29,7 @@ export const withBackOff = (client: HttpClient, attempts: LoginAttempts, now: ()
     }
     return client.get(request, (result) => {
       const refusal = result.ok ? refusalBy(result.status, `it answered ${result.status}`) : null;
-      if (refusal !== null) attempts.refused(href, refusal, now());
+      if (refusal !== null) attempts.refused(href, asRefusalOfCheck(refusal, access), now());
       else if (result.ok) attempts.accepted(href);
       done(result);
     });

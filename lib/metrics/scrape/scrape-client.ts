@@ -1,7 +1,8 @@
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { addressOfUrl, hasCredentials } from '#lib/runtime/network/refused-logins.ts';
+import { hasCredentials } from '#lib/runtime/network/gate/credentials.ts';
+import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
 
 import { withCredentialsIfAsked } from './asked-client.ts';
 import { withBackOff } from './back-off.ts';
@@ -20,5 +21,5 @@ export const createScrapeClient = (
   const create = isPlain ? createPlainClient : createUndiciClient;
   const client = withCredentialsIfAsked((sent) => create(origin, sent, connector, now), access);
   if (!hasCredentials(access)) return client;
-  return withBackOff(client, connector.logins.at(addressOfUrl(new URL(origin)), access), now);
+  return withBackOff(client, connector.gate.attempts(addressOfUrl(new URL(origin)), access), access, now);
 };

@@ -79,3 +79,7 @@ export interface ProbeSpec {
   /** For the check of a heartbeat job: how long a request may go on beside later ones, counted from its start. */
   readonly deadlineMs?: Ms;
 }
+
+/** Whether a response says that the endpoint doesn't exist. */
+export const isAbsent = ({ status }: ProbeAnswer): boolean =>
+  status === 404 || status === 405 || status === 501;

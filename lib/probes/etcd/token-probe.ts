@@ -5,15 +5,15 @@ import type { Access } from '#lib/model/targets/access.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { addressOfUrl } from '#lib/runtime/network/refused-logins.ts';
+import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
+import { sendThrough } from '#lib/runtime/network/gate/send.ts';
 
 import { credentialWanted } from './auth.ts';
 import type { Credential } from './auth.ts';
 import { createGatewayProber } from './gateway-probe.ts';
 import { refusalByStatus } from '../login-pause.ts';
 import type { LoginPauseOptions } from '../login-pause.ts';
-import { queueOf } from '../member-queue.ts';
-import { following, Landing } from '../probe-result.ts';
+import { ENDED_FLIGHT, following, Landing } from '../probe-result.ts';
 import type { Flight, Prober, ProberOptions } from '../probe-result.ts';
 
 type HttpTarget = Extract<ProbeTarget, { kind: 'http' }>;
@@ -37,30 +37,33 @@ const textOf = ({ body }: ProbeAnswer): string => Buffer.from(body ?? []).toStri
 const wantedBy = (answer: ProbeAnswer, sent: string | null): Credential | null =>
   (answer.status ?? 0) < 400 ? null : credentialWanted(sent, answer.status, answer.error ?? textOf(answer));
 
-const requestToken = (target: HttpTarget, url: string, options: ProberOptions): Promise<Login> =>
-  new Promise((resolve) => {
-    const { username: name, password } = credentialsOf(target.access.authorization ?? '');
-    const access = { ...target.access, authorization: null };
-    const prober = createGatewayProber(
-      { ...target, url, status: [200], body: JSON.stringify({ name, password }), access },
-      { ...options, onReset: () => undefined },
-    );
-    const { hostname, port } = new URL(url);
-    const { steps } = queueOf(options.connector, hostname.replaceAll(/[[\]]/g, ''), Number(port));
-    const request = { name: 'the login', abort: (): void => flight.expire() };
-    const timeOut = (): void =>
-      flight.hasReachedServer?.() === false ? flight.expire() : steps.add(request);
-    const timer = setTimeout(timeOut, LOGIN_TIMEOUT_MS).unref();
-    const flight = prober.probe(false, (answer) => {
-      clearTimeout(timer);
-      steps.delete(request);
-      if (answer.outcome !== 'timeout') steps.answered(request.name);
-      prober.close();
-      const token = /"token":\s*"([\w.-]+)"/.exec(textOf(answer))?.[1];
-      const error = `the login failed: ${answer.error ?? 'its response has no token'}`;
-      resolve(token === undefined ? { error, isRejected: wantedBy(answer, null) !== null } : { token });
-    });
-  });
+const unanswered = (url: string): string => `${url} hasn’t answered the login yet, which needs a quorum`;
+
+const requestToken = async (target: HttpTarget, url: string, options: ProberOptions): Promise<Login> => {
+  const { clock, connector, caller } = options;
+  const { username: name, password } = credentialsOf(target.access.authorization ?? '');
+  const access = { ...target.access, authorization: null };
+  const prober = createGatewayProber(
+    { ...target, url, status: [200], body: JSON.stringify({ name, password }), access },
+    { ...options, onReset: () => undefined },
+  );
+  let flight = ENDED_FLIGHT;
+  const request = {
+    slot: 'login',
+    name: url,
+    caller,
+    run: () =>
+      new Promise<ProbeAnswer>((done) => (flight = prober.probe(false, done))).finally(() => prober.close()),
+    abort: () => flight.expire(),
+    kept: () => (flight.hasReachedServer?.() === false ? null : {}),
+  };
+  const queue = connector.gate.queue(addressOfUrl(new URL(url)), clock, caller);
+  const answer = await sendThrough(queue, request, AbortSignal.timeout(LOGIN_TIMEOUT_MS)).catch(() => null);
+  if (answer === null) return { error: unanswered(url), isRejected: false };
+  const token = /"token":\s*"([\w.-]+)"/.exec(textOf(answer))?.[1];
+  const error = `the login failed: ${answer.error ?? 'its response has no token'}`;
+  return token === undefined ? { error, isRejected: wantedBy(answer, null) !== null } : { token };
+};
 
 /**
  * Probes etcd with a user and a password. An endpoint gets no credentials until it asks for them. A login needs a
@@ -81,7 +84,7 @@ export const createTokenProber = (
       // A token expires, and then only needs a new login.
       wantedBy(answer, authorization) === null ? refusalByStatus(answer) : null,
     );
-  const attempts = connector.logins.at(addressOfUrl(new URL(url)), target.access);
+  const attempts = connector.gate.attempts(addressOfUrl(new URL(url)), target.access);
   let sent: string | null = null;
   let prober = proberWith(sent);
   let isClosed = false;
@@ -99,12 +102,12 @@ export const createTokenProber = (
     const last = logins.get(key);
     if (last !== undefined && (last.token === null ? clock.mono() < last.retryAt : last.token !== sent))
       return last.result;
-    const standing = attempts.standing(url, clock.mono());
+    const standing = attempts.standing(url, clock.mono(), options.caller);
     if (standing !== null) return Promise.resolve({ error: standing.error, isRejected: true });
     const result = requestToken(target, url, options).then((login) => {
       if ('token' in login) attempts.accepted(url);
       else if (login.isRejected) attempts.refused(url, { kind: 'login', error: login.error }, clock.mono());
-      const retryAt = 'token' in login ? 0 : clock.mono() + RETRY_MS;
+      const retryAt = 'token' in login || login.isRejected ? 0 : clock.mono() + RETRY_MS;
       logins.set(key, { result, token: 'token' in login ? login.token : null, retryAt });
       return login;
     });
@@ -125,7 +128,7 @@ export const createTokenProber = (
         if (wanted === null) return land(answer);
         wantedAt.set(target.url, wanted);
         flight = {
-          expire: () => deny(`${url} hasn’t answered the login yet, which needs a quorum`),
+          expire: () => deny(unanswered(url)),
           hasReachedServer: () => false,
         };
         void Promise.resolve(wanted === 'token' ? logIn() : null).then((login) => {

@@ -1,5 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
-import type { LoginAttempts, Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Attempts } from '#lib/runtime/network/gate/gate.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
+import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 
 import { messageOf } from '../probe-result.ts';
 
@@ -7,8 +9,8 @@ import { messageOf } from '../probe-result.ts';
 const LATE_MS: Ms = 900;
 /** One late answer or lost connection may be chance. */
 const IN_A_ROW = 2;
-/** Gives four failed logins in ten minutes. By default, fail2ban bans at five. */
-const FIRST_PAUSE_MS: Ms = 60_000;
+/** The first wait is then a minute, which gives four failed logins in ten minutes. By default, fail2ban bans at five. */
+const SKIPPED_WAITS = 5;
 const REQUEST = 'the TCP check';
 
 const DELAYED: Refusal = { kind: 'login', error: 'MySQL delays connections that have no valid login' };
@@ -26,21 +28,21 @@ export class CheckLogins {
   #doubtful = 0;
   /** A paused check may connect until it is greeted, so that a dead or frozen server is found out. */
   #isDue = false;
-  readonly #attempts: LoginAttempts;
+  readonly #attempts: Attempts;
   readonly #isAnonymous: boolean;
 
-  constructor(attempts: LoginAttempts, isAnonymous: boolean) {
+  constructor(attempts: Attempts, isAnonymous: boolean) {
     this.#attempts = attempts;
     this.#isAnonymous = isAnonymous;
   }
 
-  mayConnect(): boolean {
+  mayConnect(caller?: Caller): boolean {
     if (this.reason === null && this.#open.size === 0) return true;
     const now = performance.now();
     const late = [...this.#open].filter(({ lateAt }) => lateAt <= now).length;
     if (this.#doubtful + late >= IN_A_ROW) this.reason ??= this.#isAnonymous ? DELAYED.error : UNANSWERED;
     if (this.reason === null) return true;
-    return this.#open.size === 0 && (this.#isDue ||= this.#attempts.standing(REQUEST, now) === null);
+    return this.#open.size === 0 && (this.#isDue ||= this.#attempts.standing(REQUEST, now, caller) === null);
   }
 
   /**
@@ -62,7 +64,7 @@ export class CheckLogins {
     else {
       this.#doubtful = 0;
       this.reason = null;
-      this.#attempts.retry();
+      this.#attempts.reset();
     }
     return isLate;
   }
@@ -73,6 +75,6 @@ export class CheckLogins {
 
   #pause(refusal: Refusal): void {
     this.reason = refusal.error;
-    this.#attempts.refused(REQUEST, { ...refusal, firstPauseMs: FIRST_PAUSE_MS }, performance.now());
+    this.#attempts.refused(REQUEST, { ...refusal, skips: SKIPPED_WAITS }, performance.now());
   }
 }

@@ -2,8 +2,10 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 
 import type { Ms } from '#lib/model/time.ts';
+import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 import { perServer } from '#lib/runtime/network/per-server.ts';
-import type { LoginAttempts, Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Attempts } from '#lib/runtime/network/gate/gate.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 
 import { exchange } from '../client-attempt.ts';
 import { classify } from '../probe-result.ts';
@@ -40,18 +42,18 @@ export class Greeter {
   /** How many user names have led to a login that couldn't be finished. */
   #unfinished = 0;
   readonly #connect: () => Socket;
-  readonly #attemptsOf: (key: string) => LoginAttempts;
+  readonly #attemptsOf: (key: string) => Attempts;
   /** By the key of the login; null: MySQL has never greeted here. */
   #logins: Map<string, CheckLogins> | null = null;
 
-  constructor(connect: () => Socket, attemptsOf: (key: string) => LoginAttempts) {
+  constructor(connect: () => Socket, attemptsOf: (key: string) => Attempts) {
     this.#connect = connect;
     this.#attemptsOf = attemptsOf;
   }
 
   /** Whether the server may get a connection now that ends with this login, or without one. */
-  mayConnect(login?: Login): boolean {
-    return this.#logins?.get(login?.key ?? USER)?.mayConnect() ?? true;
+  mayConnect(login?: Login, caller?: Caller): boolean {
+    return this.#logins?.get(login?.key ?? USER)?.mayConnect(caller) ?? true;
   }
 
   /** Why it gets such connections only now and then; null: it gets all. */
@@ -173,6 +175,6 @@ export const greeterOf = perServer(
   (connector, host: string, port: number) =>
     new Greeter(
       () => connector.tcp(host, port),
-      (key) => connector.logins.at(`${host}:${port}`, { authorization: key, tls: null }),
+      (key) => connector.gate.attempts(`${host}:${port}`, { authorization: key, tls: null }),
     ),
 );

@@ -18,7 +18,7 @@ import type { Access, Assertion, OAuth2 } from '#lib/model/targets/access.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Logins } from './refused-logins.ts';
+import type { Gate } from './gate/gate.ts';
 import { oauthErrorOf } from './oauth-error.ts';
 import { fetchWith } from './request-once.ts';
 
@@ -101,13 +101,13 @@ const requestToken = async (settings: OAuth2, client: Dispatcher): Promise<Token
 export const createAccessTokens = (
   open: (origin: string, access: Access) => Dispatcher,
   now: () => Ms,
-  logins: Logins,
+  gate: Gate,
 ) => {
   const held = new Map<string, Held>();
 
   const fetchToken = async (settings: OAuth2): Promise<TokenEndpointResponse> => {
     const { tokenUrl, access } = settings;
-    const attempts = logins.at(tokenUrl, { ...access, authorization: JSON.stringify(settings) });
+    const attempts = gate.attempts(tokenUrl, { ...access, authorization: JSON.stringify(settings) });
     const standing = attempts.standing(tokenUrl, now());
     if (standing !== null) throw new Error(standing.error);
     const client = open(new URL(tokenUrl).origin, access);

@@ -16,10 +16,9 @@ import { outgoingConnections } from '../file-reserve.ts';
 import { createAccessTokens } from './access-tokens.ts';
 import { blockedText, unblockedSubnets } from './blocked-addresses.ts';
 import { createCertificates } from './certificates.ts';
+import { Gate } from './gate/gate.ts';
 import { createHttpClients } from './http-clients.ts';
 import { lookUpAll } from './names/lookup.ts';
-import { createLogins } from './refused-logins.ts';
-import type { Logins } from './refused-logins.ts';
 import { secureOptions } from './secure-options.ts';
 
 type Headers = Readonly<Record<string, string>>;
@@ -222,8 +221,7 @@ export interface Connector extends ReturnType<typeof createConnections> {
    * @throws if there is none
    */
   readonly headers: (access: Access) => Headers | Promise<Headers>;
-  /** How servers have answered our credentials. */
-  readonly logins: Logins;
+  readonly gate: Gate;
   /** The same connector for one IP version. A literal of the other version fails with code `ENETUNREACH`. */
   readonly withFamily: (family: 4 | 6) => Connector;
 }
@@ -253,12 +251,12 @@ export const createConnector = (
   const shared: Shared = { resolve, blockedError, watch, certificates: createCertificates() };
   const connections = createConnections(shared, 0);
   const byFamily: Partial<Record<4 | 6, Connector>> = {};
-  const logins = createLogins();
+  const gate = new Gate();
   const tokens = createAccessTokens(
     (origin, access) =>
       connections.client(origin, access, { keepAliveTimeout: 1, maxResponseSize: TOKEN_BYTES }),
     () => performance.now(),
-    logins,
+    gate,
   );
 
   /** The headers for an access never change, and every scrape needs them. */
@@ -266,7 +264,7 @@ export const createConnector = (
 
   const connector: Connector = {
     ...connections,
-    logins,
+    gate,
     configure: (next: readonly string[]): void => {
       allowed = unblockedSubnets(next);
       for (const [socket, address] of exceptions) {

@@ -1,6 +1,5 @@
-import { LRUCache } from 'lru-cache';
-
 import type { Connector } from './connector.ts';
+import { RecentValues } from './recent-values.ts';
 
 /**
  * Keeps one value for each server, which everything with the same connector shares.
@@ -9,14 +8,10 @@ import type { Connector } from './connector.ts';
 export const perServer = <Place extends readonly (string | number)[], Value extends object>(
   create: (connector: Connector, ...place: Place) => Value,
 ): ((connector: Connector, ...place: Place) => Value) => {
-  const all = new WeakMap<Connector, LRUCache<string, Value>>();
+  const all = new WeakMap<Connector, RecentValues<Value>>();
   return (connector, ...place) => {
-    const byPlace = all.get(connector) ?? new LRUCache<string, Value>({ max: 50_000 });
-    const key = place.join(' ');
-    const known = byPlace.get(key);
-    if (known !== undefined) return known;
-    const value = create(connector, ...place);
-    all.set(connector, byPlace.set(key, value));
-    return value;
+    const byPlace = all.get(connector) ?? new RecentValues<Value>();
+    all.set(connector, byPlace);
+    return byPlace.get(place.join(' '), () => create(connector, ...place));
   };
 };

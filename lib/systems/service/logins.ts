@@ -5,8 +5,8 @@ import { refusalByStatus, withLoginPause } from '#lib/probes/login-pause.ts';
 import type { LoginPauseOptions } from '#lib/probes/login-pause.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createTcpProber } from '#lib/probes/tcp-probe.ts';
-import { hasCredentials } from '#lib/runtime/network/refused-logins.ts';
-import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import { asRefusalOfCheck, hasCredentials } from '#lib/runtime/network/gate/credentials.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 
 import { refusalOfMysql } from '../mysql/network/probe.ts';
 import { socketOf } from './socket-of.ts';
@@ -73,11 +73,16 @@ export const createWithLoginPause = <Target extends LoginTarget>(
     isHeartbeat || isTls || isProxied
       ? create(anonymous(target) as Target) // it keeps its kind
       : createTcpProber({ host, port }, options);
+  const refusalOf = (answer: ProbeAnswer): Refusal | null => {
+    const refusal = isWanted(answer, access) ? null : refusals(answer);
+    return refusal !== null && options.isCheck === true ? asRefusalOfCheck(refusal, access) : refusal;
+  };
   return withLoginPause(create(target), {
     clock: options.clock,
-    attempts: options.connector.logins.at(`${host}:${port}`, access),
+    caller: options.caller,
+    attempts: options.connector.gate.attempts(`${host}:${port}`, access),
     request: requestOf(target),
-    refusalIn: isMysql ? refusalOfMysql : (answer) => (isWanted(answer, access) ? null : refusals(answer)),
+    refusalIn: isMysql ? refusalOfMysql : refusalOf,
     standIn: isMysql ? null : standIn,
   });
 };

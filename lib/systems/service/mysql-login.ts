@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 
 import { codeOf } from '#lib/model/code-of.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 
 import { connectMysql } from '../mysql/network/connection.ts';
 import type { MysqlPlace } from '../mysql/network/connection.ts';

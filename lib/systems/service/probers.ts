@@ -5,14 +5,13 @@ import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import { withCredentialsIfAsked } from '#lib/probes/asked-probe.ts';
 import { createClientProber } from '#lib/probes/client-probe.ts';
 import { createDnsProber } from '#lib/probes/dns-probe.ts';
+import { withEndpointPause } from '#lib/probes/endpoint-pause.ts';
 import { createGatewayProber } from '#lib/probes/etcd/gateway-probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
 import type { Exchange } from '#lib/probes/exchange-probe.ts';
 import { createGrpcProber } from '#lib/probes/grpc-probe.ts';
 import { createHttpProber } from '#lib/probes/http-probe.ts';
-import { withPauseIfTooLarge } from '#lib/probes/large-pause.ts';
 import type { LoginPauseOptions } from '#lib/probes/login-pause.ts';
-import { queueOf } from '#lib/probes/member-queue.ts';
 import { withConditions, withHandshakes } from '#lib/probes/probe-layers.ts';
 import type { TlsPlace } from '#lib/probes/probe-layers.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
@@ -128,35 +127,34 @@ export const createProber = (target: ProbeTarget, given: ProberOptions): Prober 
   return place === null ? prober : withHandshakes(prober, place, options);
 };
 
-/** Creates the prober of a member's endpoint, which takes turns with the member's other requests. */
+/** Creates the prober of a member's endpoint, whose requests pass the gate. */
 export const createQueuedProber = (
   target: ProbeTarget,
   { url, timeoutMs, turn }: Required<Pick<ProbeSpec, 'url' | 'timeoutMs' | 'turn'>>,
   {
     clock,
     connector,
+    caller,
     onReset,
-    onLate,
     closesAtTimeout = false,
-  }: ProberOptions & Pick<QueuedOptions, 'onLate' | 'closesAtTimeout'>,
-): Prober =>
-  new QueuedProber({
-    clock,
+    isVital = false,
+  }: ProberOptions & Pick<QueuedOptions, 'closesAtTimeout'> & { readonly isVital?: boolean },
+): Prober => {
+  const address = `${turn.host}:${turn.port}`;
+  const options = { clock, connector, caller, onReset };
+  const prober = new QueuedProber({
+    ...options,
     url,
     timeoutMs,
-    onReset,
-    onLate,
-    queue: queueOf(connector, turn.host, turn.port),
-    kind: turn.kind,
+    queue: () => connector.gate.queue(address, clock, caller),
+    slot: turn.kind,
     // Kafka's prober turns to another broker, and itself awaits what it has sent.
     closesAtTimeout:
       closesAtTimeout ||
       (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'),
-    open: (onClosed) => {
-      const options = { clock, connector, onReset: onClosed };
-      const prober = withTokenRenewal(createProber(target, options), target, options);
-      return turn.kind === 'heartbeat'
-        ? prober
-        : withPauseIfTooLarge(prober, queueOf(connector, turn.host, turn.port), url, clock);
-    },
+    open: (onClosed) =>
+      withTokenRenewal(createProber(target, { ...options, onReset: onClosed }), target, options),
   });
+  if (turn.kind === 'heartbeat') return prober;
+  return withEndpointPause(prober, connector.gate.attempts(address, null), { url, isVital }, options);
+};

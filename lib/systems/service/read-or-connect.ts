@@ -1,6 +1,6 @@
 import { LoginRefused, refusedRead } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
-import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 
 import { NotPermitted } from './client-errors.ts';
 
@@ -15,11 +15,13 @@ export const readOrConnect =
   (read: ClientRequest, connectOnly: ClientRequest, isOwnLogin: boolean): ClientRequest =>
   async (attempt) => {
     const { target, clock, connector } = attempt;
-    const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
-    const standing = attempts.standing(READ, clock.mono());
+    const attempts = connector.gate.attempts(`${target.host}:${target.port}`, target.access);
+    const standing = attempts.standing(READ, clock.mono(), attempt.caller);
     if (standing !== null) return { ...(await connectOnly(attempt)), ...refusedRead(standing, isOwnLogin) };
     try {
-      return await read(attempt);
+      const result = await read(attempt);
+      if (result.did !== 'connect') attempts.accepted(READ);
+      return result;
     } catch (cause) {
       if (!(cause instanceof LoginRefused || cause instanceof NotPermitted)) throw cause;
       const refusal: Refusal = {

@@ -21,7 +21,6 @@ test('Vault’s token is renewed without any client check', async (t) => {
       clock: { wall: () => 0, mono: () => 0 },
       connector: createConnector(),
       onReset: ignore,
-      onLate: ignore,
     },
   );
   t.after(() => prober.close());

@@ -1,7 +1,7 @@
 import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import { ClientError, readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-import { runStep } from '#lib/probes/client-step.ts';
+import { runStep } from '#lib/probes/queued-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { MASTER_PATH } from '../master.ts';
@@ -100,7 +100,7 @@ const store: ClientRequest = async (attempt) => {
 /** Only a block speaks for more than the shard of the check. */
 const write: ClientRequest = async (attempt) => {
   try {
-    return { ...(await runStep(attempt, store)), isPartial: true };
+    return { ...(await runStep(attempt, 'write', store)), isPartial: true };
   } catch (cause) {
     const isOfShard =
       cause instanceof ClientError && cause.outcome === 'failed' && !(cause instanceof Blocked);

@@ -2,9 +2,8 @@ import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 
 import type { Ms } from '#lib/model/time.ts';
-import { queueOf } from '#lib/probes/member-queue.ts';
 import type { ProberOptions } from '#lib/probes/probe-result.ts';
-import { sendUnlessOverdue } from '#lib/runtime/network/overdue-requests.ts';
+import { sendThrough } from '#lib/runtime/network/gate/send.ts';
 
 import { callOver, QUORUM_API } from '../requests.ts';
 import type { Channel } from '../requests.ts';
@@ -40,29 +39,33 @@ export const openPlainChannel: OpenChannel = async (place, options, stop, timeou
 };
 
 /**
- * For reading the whole cluster, which any broker can answer. A request that times out stays open, and its node gets no
- * other until it has ended. They fail with `OverdueError`, so that the caller can turn to another broker.
+ * For reading the whole cluster, which any broker can answer. Requests that the gate holds back fail at once,
+ * so that the caller can turn to another broker.
  */
 export const openAwaitedChannel: OpenChannel = async (place, options, stop, timeoutMs) => {
-  const { steps } = queueOf(options.connector, place.host, place.port);
+  const { connector, clock, caller } = options;
   const own = new AbortController();
   setMaxListeners(0, stop);
   let socket: Socket | undefined;
   let open = 0;
   const closeIfIdle = (): void => void (open === 0 && own.abort());
-  const send = <T>(name: string, work: () => Promise<T>): Promise<T> => {
+  const send = <T>(slot: string, name: string, work: () => Promise<T>): Promise<T> => {
     const timeout = new AbortController();
     const timer = timeoutMs === undefined ? undefined : setTimeout(() => timeout.abort(), timeoutMs).unref();
     const request = {
+      slot,
       name,
-      abort: (): void => own.abort(),
-      progress: (): unknown => socket?.bytesRead,
-      hasReachedServer: (): boolean => socket?.connecting === false,
+      caller,
+      isPipelined: true,
+      abort: () => own.abort(),
+      kept: () => (socket?.connecting === false ? {} : null),
+      run: () => {
+        open += 1;
+        return work().finally(() => (open -= 1));
+      },
     };
-    return sendUnlessOverdue(steps, request, AbortSignal.any([stop, timeout.signal]), () => {
-      open += 1;
-      return work().finally(() => (open -= 1));
-    })
+    const queue = connector.gate.queue(`${place.host}:${place.port}`, clock, caller);
+    return sendThrough(queue, request, AbortSignal.any([stop, timeout.signal]))
       .catch((error: unknown) => {
         closeIfIdle();
         throw error;
@@ -71,13 +74,14 @@ export const openAwaitedChannel: OpenChannel = async (place, options, stop, time
   };
   stop.addEventListener('abort', closeIfIdle, { once: true, signal: own.signal });
   const onSocket = (opened: Socket): void => options.onSocket((socket = opened));
-  const { library, connection } = await send(LOCAL, () =>
+  const { library, connection } = await send(LOCAL, 'the login', () =>
     connectKafka(place, { ...options, onSocket }, own.signal),
   );
   const call = callOver(library, connection);
   return {
     library,
     connection,
-    call: (api, ...request) => send(api.key === QUORUM_API ? FORWARDED : LOCAL, () => call(api, ...request)),
+    call: (api, ...request) =>
+      send(api.key === QUORUM_API ? FORWARDED : LOCAL, `API ${api.key}`, () => call(api, ...request)),
   };
 };

@@ -5,9 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { API } from '@platformatic/kafka';
 
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
-import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
+import { ClientError, failureOf } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-import { runStep } from '#lib/probes/client-step.ts';
+import { runStep } from '#lib/probes/queued-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { listBrokers } from '../brokers.ts';
@@ -33,11 +33,11 @@ const refusalOf = (library: Library, code: number): ClientError =>
 
 /** Connects to a broker. One without connections left still completes the TCP handshake, so it must also answer. */
 const open = async (attempt: Attempt) => {
-  const { target, connector, clock, signal, keepOpen } = attempt;
+  const { target, connector, clock, caller, signal, keepOpen } = attempt;
   let socket: Socket | undefined;
   let isUnreached = true;
-  keepOpen?.(() => (socket?.connecting === false ? { isUnreached, progress: socket.bytesRead } : null));
-  const options = { connector, clock, onSocket: (opened: Socket) => void (socket = opened) };
+  keepOpen?.(() => (socket?.connecting === false ? { isUnreached } : null));
+  const options = { connector, clock, caller, onSocket: (opened: Socket) => void (socket = opened) };
   const timeout = (signal.aborted ? Promise.resolve() : once(signal, 'abort')).then(() =>
     Promise.reject(signal.reason),
   );
@@ -51,7 +51,8 @@ const open = async (attempt: Attempt) => {
   } catch (cause) {
     if (signal.aborted) throw new ClientError('unreachable', 'no connection in time');
     const { outcome, error, status } = describeError(cause);
-    if (status === UNAUTHORIZED) throw new LoginRefused(error);
+    // `connectKafka` has counted the refusal, and holds the next login back.
+    if (status === UNAUTHORIZED) throw new ClientError('denied', error, 'passing');
     throw new ClientError(outcome === 'tls' || outcome === 'http-status' ? 'denied' : 'unreachable', error);
   }
 };
@@ -86,7 +87,7 @@ const createTopic = async (broker: Broker, name: string, { target }: Attempt, si
 };
 
 const findTopic = async (attempt: Attempt, name: string) => {
-  const found = await runStep(attempt, async (step) => {
+  const found = await runStep(attempt, 'lookup', async (step) => {
     const broker = await open(step);
     if (!broker.isBroker)
       throw new ClientError('denied', 'it is a controller; give a broker in seeds or write_check.address');
@@ -94,7 +95,7 @@ const findTopic = async (attempt: Attempt, name: string) => {
   });
   if (found.partitions.length > 0) return found;
   const create = async (step: Attempt) => createTopic(await open(step), name, step, attempt.signal);
-  return runStep(attempt, create).catch((cause: unknown) => {
+  return runStep(attempt, 'create', create).catch((cause: unknown) => {
     // Other topics may well take writes.
     throw new ClientError(
       'denied',
@@ -137,8 +138,10 @@ const write: ClientRequest = async (attempt) => {
       const leader = brokers.find(({ nodeId }) => nodeId === id);
       if (leader === undefined) return [{ outcome: 'failed', error: `${topic}-${indexes[0]} has no leader` }];
       const { host, port } = leader;
-      const results = await runStep({ ...attempt, target: { ...attempt.target, host, port } }, (step) =>
-        produce(step, topic, indexes),
+      const results = await runStep(
+        { ...attempt, target: { ...attempt.target, host, port } },
+        'write',
+        (step) => produce(step, topic, indexes),
       ).catch((cause: unknown): Written[] => [failureOf(cause, attempt.signal)]);
       return results.map((each) =>
         each.outcome === 'ok' ? each : { ...each, error: `broker ${id} at ${host}:${port}: ${each.error}` },

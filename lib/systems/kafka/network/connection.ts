@@ -10,6 +10,7 @@ import type { SaslMechanism } from '#lib/model/targets/access.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 
 import { mechanismsAt } from './mechanisms.ts';
 import type { KafkaPlace } from './mechanisms.ts';
@@ -135,6 +136,7 @@ const logInByPassword = async (
 interface ConnectOptions {
   readonly connector: Connector;
   readonly clock: Clock;
+  readonly caller?: Caller | undefined;
   /** Gets each socket before it has connected. */
   readonly onSocket: (socket: Socket) => void;
 }
@@ -145,7 +147,7 @@ interface ConnectOptions {
  */
 export const connectKafka = async (
   place: KafkaPlace,
-  { connector, clock, onSocket }: ConnectOptions,
+  { connector, clock, caller, onSocket }: ConnectOptions,
   signal: AbortSignal,
   timeoutMs: Ms = TIMEOUT_MS,
 ): Promise<KafkaConnection> => {
@@ -174,12 +176,12 @@ export const connectKafka = async (
     return { library, connection };
   };
   if (access.authorization === null) return connect();
-  const attempts = connector.logins.at(`${place.host}:${place.port}`, access);
-  const standing = attempts.standing(LOGIN, clock.mono());
+  const attempts = connector.gate.attempts(`${place.host}:${place.port}`, access);
+  const standing = attempts.standing(LOGIN, clock.mono(), caller);
   if (standing !== null) {
     // It may have stopped since.
     await assertListens(place, connector, signal).catch((error: unknown) => {
-      if (classify(error) === 'refused') attempts.retry();
+      if (classify(error) === 'refused') attempts.reset();
       throw error;
     });
     throw new LoginError(standing.error);

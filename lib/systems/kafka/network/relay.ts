@@ -100,7 +100,6 @@ export const withRelay = (
         first.resolve(own.promise);
       },
       hasReachedServer,
-      progress: () => flight.progress?.(),
     };
   };
   return {

@@ -1,3 +1,5 @@
+import type { Socket } from 'node:net';
+
 import { codeOf } from '#lib/model/code-of.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { WireTarget } from '#lib/model/targets/probe-target.ts';
@@ -6,7 +8,8 @@ import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
-import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
+import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import { hasReplicaSigns as hasGaleraSigns } from '#lib/systems/galera/network/replica-signs.ts';
 import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
 
@@ -66,6 +69,9 @@ export const refusalOfMysql = ({
     : null;
 };
 
+/** A handshake that we abandon counts towards a ban, and a waiting statement keeps its thread. */
+export const waitOf = ({ bytesRead }: Socket): Wait => (bytesRead === 0 ? 'ungreeted' : 'uncancellable');
+
 /** How to read each kind of status over a new connection. */
 const READERS: Readonly<
   Record<MysqlStatus, (connection: MysqlConnection, clock: Clock) => Promise<Session['read']>>
@@ -110,6 +116,7 @@ export const createMysqlProber = (target: WireTarget<MysqlStatus>, options: Prob
         };
       },
       describe,
+      waitOf,
     },
     options,
   );

@@ -6,7 +6,7 @@ import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 
 import { connectMysql } from './connection.ts';
 import type { MysqlConnection } from './connection.ts';
-import { describe, numberOf, refusalOfMysql } from './probe.ts';
+import { describe, numberOf, refusalOfMysql, waitOf } from './probe.ts';
 
 /** It has no connection or thread left, or takes only administrators. */
 const TAKES_NO_CLIENTS = /^ER_(?:CON_COUNT_ERROR|CANT_CREATE_THREAD|SERVER_OFFLINE_MODE)/;
@@ -21,17 +21,11 @@ export const inSession =
   (work: (connection: MysqlConnection, attempt: Attempt) => ReturnType<ClientRequest>): ClientRequest =>
   async (attempt) => {
     const { target, connector, clock, signal, keepOpen } = attempt;
-    const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
-    const name = `the ${target.write === null ? 'read' : 'write'} check`;
-    // With credentials, the prober has looked already. The server also counts logins without any.
-    const standing = target.access.authorization === null ? attempts.standing(name, clock.mono()) : null;
-    if (standing !== null) throw new ClientError('denied', standing.error);
     let socket: Socket | undefined;
-    // A handshake that we abandon counts towards a ban, and a waiting statement keeps its thread.
     keepOpen?.(() =>
       socket === undefined || socket.connecting || socket.destroyed
         ? null
-        : { isUnreached: socket.bytesRead === 0, progress: socket.bytesRead },
+        : { isUnreached: socket.bytesRead === 0, wait: waitOf(socket) },
     );
     const aborted = Promise.withResolvers<never>();
     const giveUp = (): void => aborted.reject(new ClientError('unreachable', 'no connection in time'));
@@ -50,9 +44,8 @@ export const inSession =
       const error = String(described.error).slice(0, 200);
       const refusal = refusalOfMysql(described);
       if (refusal?.kind === 'login') throw new LoginRefused(error);
-      if (refusal !== null) attempts.refused(name, refusal, clock.mono());
       if (refusal !== null || code.startsWith('HANDSHAKE_') || OF_THE_CHECK.test(code))
-        throw new ClientError('denied', error);
+        throw new ClientError('denied', error, refusal?.kind);
       if (TAKES_NO_CLIENTS.test(code)) return { outcome: 'unreachable', isTurnedAway: true, error };
       // Errors of sockets have negative numbers.
       throw Number(numberOf(cause)) > 0 ? new ClientError('failed', error) : cause;

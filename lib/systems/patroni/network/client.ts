@@ -4,7 +4,7 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, connect, failureOf, LoginRefused, refusedRead } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-import type { Refusal } from '#lib/runtime/network/refused-logins.ts';
+import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { translated } from './errors.ts';
@@ -28,8 +28,8 @@ const readRecovery = (attempt: Attempt): Promise<Partial<ClientResult>> =>
 /** A server that turns down our login still shows that it takes new clients. */
 const read: ClientRequest = async (attempt) => {
   const { target, clock, connector, signal } = attempt;
-  const attempts = connector.logins.at(`${target.host}:${target.port}`, target.access);
-  const standing = attempts.standing(READ, clock.mono());
+  const attempts = connector.gate.attempts(`${target.host}:${target.port}`, target.access);
+  const standing = attempts.standing(READ, clock.mono(), attempt.caller);
   if (standing !== null) {
     await connect(attempt);
     return refusedRead(standing, true);

@@ -20,8 +20,6 @@ export class NoPassword extends ClientError {
   }
 }
 
-/** A stalled backend keeps its slot after its client has left, and no timeout of the server ends it. */
-const KEPT_MS: Ms = 300_000;
 const KEEP_ALIVE_MS: Ms = 5000;
 
 const sslOf = ({ host, access }: ClientTarget): ConnectionOptions => {
@@ -57,8 +55,8 @@ type Work<T> = (client: Client) => Promise<T>;
 const runSession = async <T>(attempt: Attempt, isTls: boolean, work: Work<T>): Promise<T> => {
   const { target, connector, signal, keepOpen } = attempt;
   const socket = new Socket().unref();
-  // A proxy accepts connections even where it has no route.
-  keepOpen?.(() => (socket.pending ? null : { isUnreached: socket.bytesRead === 0, keptMs: KEPT_MS }));
+  // A proxy accepts connections even where it has no route. A stalled backend outlasts its client and every timeout.
+  keepOpen?.(() => (socket.pending ? null : { isUnreached: socket.bytesRead === 0, wait: 'uncancellable' }));
   const timeout = Promise.withResolvers<never>();
   const giveUp = (): void => timeout.reject(new ClientError('unreachable', 'no connection in time'));
   const run = async (): Promise<T> => {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { eventually } from '#bench/harness/wait.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
-import type { Kept } from '#lib/probes/client-attempt.ts';
+import type { Kept } from '#lib/runtime/network/gate/send.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { checkOnce, WRITE } from '#lib/systems/testdata/client-check.ts';
@@ -86,9 +86,9 @@ void test('a blocked address gets no connection', async () => {
 });
 
 void test('a message without an answer is replaced soon, unless the node has an alarm', async () => {
-  for (const [hangs, keptMs] of [
-    ['silently', 1000],
-    ['blocked', undefined],
+  for (const [hangs, wait] of [
+    ['silently', 'forwarded'],
+    ['blocked', 'uncancellable'],
   ] as const) {
     const { port, steps } = await serveAmqp({ hangs });
     const stop = new AbortController();
@@ -102,8 +102,8 @@ void test('a message without an answer is replaced soon, unless the node has an 
       keepOpen: (given) => (keep = given),
     });
     await eventually(
-      `it is kept for ${keptMs} ms`,
-      () => steps.includes('publish') && keep?.()?.keptMs === keptMs,
+      `it is kept as ${wait}`,
+      () => steps.includes('publish') && keep?.()?.wait === wait,
       10_000,
     );
     stop.abort();

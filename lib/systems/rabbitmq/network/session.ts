@@ -19,8 +19,6 @@ export const NO_LOGIN = 'RabbitMQ needs a login; set basic_auth';
 
 const TLS_PORT = 5671;
 const KEEP_ALIVE_MS: Ms = 1000;
-/** A node never confirms a message that it has passed on to a leader that is gone, although it confirms new ones after the failover. */
-const UNCONFIRMED_MS: Ms = 1000;
 const TEXT_AT = 14;
 const NEW_SOCKETS = 'net.client.socket';
 
@@ -97,8 +95,8 @@ export const withChannel = async <T>(
         ? null
         : {
             isUnreached: socket.bytesRead === 0,
-            progress: socket.bytesRead,
-            ...(mayLeaveEarly && { keptMs: UNCONFIRMED_MS }),
+            // A node never confirms a message that it has passed on to a leader that is gone.
+            wait: mayLeaveEarly ? 'forwarded' : 'uncancellable',
           },
     );
     signal.addEventListener('abort', () => {

@@ -6,7 +6,7 @@ import { parseReplies } from '#lib/consensus/readings/resp.ts';
 import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { ClientError, connect, exchange, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-import { runStep } from '#lib/probes/client-step.ts';
+import { runStep } from '#lib/probes/queued-attempt.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
@@ -72,7 +72,7 @@ const tagIn = (from: number, to: number): number => {
 /** A write to one shard confirms only that shard, so each master gets one. */
 const writeToShards: ClientRequest = async (attempt) => {
   const ranges = slotRanges.safeParse(
-    (await runStep(attempt, (step) => command(step, 'CLUSTER SLOTS'))).reply,
+    (await runStep(attempt, 'lookup', (step) => command(step, 'CLUSTER SLOTS'))).reply,
   ).data;
   if (ranges === undefined) throw new ClientError('failed', 'no master has any slots');
   const masters = new Map(
@@ -85,7 +85,7 @@ const writeToShards: ClientRequest = async (attempt) => {
     masters.values().map(async ({ from, to, host, port }) => {
       try {
         const atMaster = { ...attempt, target: { ...attempt.target, host, port } };
-        return await runStep(atMaster, (step) => set(step, `:{${tagIn(from, to)}}`));
+        return await runStep(atMaster, 'write', (step) => set(step, `:{${tagIn(from, to)}}`));
       } catch (cause) {
         const { outcome, error } = failureOf(cause, attempt.signal);
         // A client would follow the slot that is being moved.

@@ -19,7 +19,7 @@ const REDIRECT = 307;
 
 const errorOf = (create: typeof readError, status: number, text: string): ClientError => {
   if (status === REDIRECT) return new ClientError('failed', 'it can’t forward requests to the active node');
-  if (status === 429) return new ClientError('denied', 'a rate limit quota rejects the check');
+  if (status === 429) return new ClientError('denied', 'a rate limit quota rejects the check', 'passing');
   if (status === 403 && text.includes('invalid token')) return new LoginRefused('invalid token');
   if (status === 500 && UNRECORDED.test(text))
     return create(status, 'internal error, as when no audit device can be written');
@@ -36,7 +36,7 @@ const read: ClientRequest = async (attempt) => {
     path: '/v1/identity/oidc/.well-known/openid-configuration',
     body: null,
   });
-  // Clients may well get through there, and a denial would pause the check for minutes.
+  // Clients may well get through there, and a denial would pause the check.
   if (status === REDIRECT) return { did: 'connect' };
   if (status !== 200) throw errorOf(readError, status, text);
   await renewIfDue(attempt);

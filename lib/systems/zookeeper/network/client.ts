@@ -4,7 +4,7 @@ import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError, connect, exchange, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
-import { runStep } from '#lib/probes/client-step.ts';
+import { runStep } from '#lib/probes/queued-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 // The few records of ZooKeeper's protocol (`zookeeper.jute`) that one write needs.
@@ -107,7 +107,7 @@ const write: ClientRequest = async (attempt) => {
     last = { durationMs, confirmsUntil: isNode ? Infinity : clock.mono() + 2 * durationMs };
   };
   try {
-    return { durationMs: await runStep(attempt, (step) => setNode(step, onCommit)) };
+    return { durationMs: await runStep(attempt, 'write', (step) => setNode(step, onCommit)) };
   } catch (cause) {
     if (signal.aborted && clock.mono() < last.confirmsUntil) return { durationMs: last.durationMs };
     throw cause;

@@ -24,7 +24,6 @@ test('a response that is too large is asked for ever more rarely, and its error 
       clock: { wall: () => now, mono: () => now },
       connector: createConnector(),
       onReset: () => undefined,
-      onLate: () => undefined,
     },
   );
   t.after(() => prober.close());

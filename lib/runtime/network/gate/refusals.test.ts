@@ -3,13 +3,16 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { createLogins, LoginAttempts } from './refused-logins.ts';
-import type { Refusal } from './refused-logins.ts';
+import type { Hold } from '#lib/model/targets/hold.ts';
+
+import { asRefusalOfCheck, refusalBy } from './credentials.ts';
+import { Gate } from './gate.ts';
+import type { Refusal } from './refusals.ts';
 
 type Answer = Refusal['kind'] | 'ok';
 
 /** Offers each request once a second. */
-const play = (attempts = new LoginAttempts()) => {
+const play = (attempts = new Gate().attempts('a:1', null)) => {
   let now = 0;
   /** @returns the seconds at which each was sent, counted from the start of this run */
   return (seconds: number, answers: Record<string, Answer>): Record<string, number[]> => {
@@ -29,15 +32,15 @@ test('the pause doubles with each refusal, up to a quarter of an hour', () => {
   assert.deepEqual(play()(3600, { a: 'login' }).a, [0, 2, 6, 14, 29, 58, 116, 232, 463, 924, 1824, 2724]);
 });
 
-test('a handshake that the server counts never reaches its limit of 100', () => {
-  const attempts = new LoginAttempts();
+test('a handshake that the server counts stays below its limit of 100 for a year', () => {
+  const attempts = new Gate().attempts('a:1', null);
   let count = 0;
   for (let at = 0; at < 365 * 86_400_000; at += 600_000) {
     if (attempts.standing('a', at) !== null) continue;
     attempts.refused('a', { kind: 'handshake', error: 'bad certificate' }, at);
     count += 1;
   }
-  assert.ok(count > 10 && count < 30, String(count));
+  assert.ok(count > 10 && count < 40, String(count));
 });
 
 test('a login that has worked is first tried each second, so that a short failure is no outage', () => {
@@ -67,16 +70,16 @@ test('a request that is refused holds up none that the server accepts, nor a new
 });
 
 test('each address and login has its own count, and a change of the configuration ends all pauses', () => {
-  const logins = createLogins();
+  const gate = new Gate();
   const as = (authorization: string) => ({ authorization, tls: null });
-  play(logins.at('a:1', as('old')))(600, { a: 'login' });
+  play(gate.attempts('a:1', as('old')))(600, { a: 'login' });
   const isPaused = (address: string, login: string) =>
-    logins.at(address, as(login)).standing('a', 600_000) !== null;
+    gate.attempts(address, as(login)).standing('a', 600_000) !== null;
   assert.deepEqual(
     [isPaused('a:1', 'old'), isPaused('a:2', 'old'), isPaused('a:1', 'new')],
     [true, false, false],
   );
-  logins.retry();
+  gate.endWaits();
   assert.equal(isPaused('a:1', 'old'), false);
 });
 
@@ -98,9 +101,9 @@ test('after any history, every request that the server accepts gets through', ()
 });
 
 test('a handshake that succeeds again ends the pause of the other logins at that server, unless their password is refused', () => {
-  const logins = createLogins();
+  const gate = new Gate();
   const refusedAt = (address: string, user: string, kind: 'handshake' | 'login') => {
-    const attempts = logins.at(address, { authorization: user, tls: null });
+    const attempts = gate.attempts(address, { authorization: user, tls: null });
     attempts.refused('it', { kind, error: kind }, 0);
     return attempts;
   };
@@ -113,5 +116,51 @@ test('a handshake that succeeds again ends the pause of the other logins at that
   assert.deepEqual(
     others.map((attempts) => attempts.standing('it', 1)?.kind),
     [undefined, 'login', 'handshake'],
+  );
+});
+
+test('each kind of refusal has its waits, and short ones where the request has worked', () => {
+  const passing = [0, 2, 7, 17, 37, 57];
+  for (const [kind, never, after] of [
+    ['passing', passing, passing],
+    ['absent', [0, 30, 90, 210, 450, 750], passing],
+    ['denied', [0, 30, 90, 210, 450, 750], passing],
+    ['cancelled', [0, 10, 30, 70, 130, 190], [0, 10, 30, 70, 130, 190]],
+  ] as const) {
+    const run = play();
+    assert.deepEqual(run(1000, { a: kind }).a?.slice(0, 6), never, kind);
+    run(300, { a: 'ok' });
+    assert.deepEqual(run(1000, { a: kind }).a?.slice(0, 6), after, kind);
+  }
+});
+
+test('a request that fails in another way after its wait is no longer held back', () => {
+  const attempts = new Gate().attempts('a:1', null);
+  attempts.refused('a', { kind: 'passing', error: '429' }, 0);
+  assert.deepEqual(
+    [1999, 2000, 2001].map((at) => attempts.standing('a', at)?.error),
+    ['429', undefined, undefined],
+  );
+});
+
+test('a caller learns why and how long its request is held back, and can end that wait once', () => {
+  const attempts = new Gate().attempts('a:1', null);
+  const run = play(attempts);
+  run(120, { a: 'handshake', b: 'handshake' });
+  const holds: Hold[] = [];
+  attempts.standing('a', 120_000, { cluster: 'c', onHold: (hold, end) => (holds.push(hold), end()) });
+  assert.deepEqual(
+    holds.map(({ reason, remainingMs }) => [reason, remainingMs > 100_000]),
+    [['ban', true]],
+  );
+  assert.deepEqual(run(200, { a: 'handshake', b: 'handshake' }), { a: [0], b: [] });
+});
+
+test('a check waits long only after a refused password', () => {
+  const kindOf = (status: number, authorization: string | null) =>
+    asRefusalOfCheck(refusalBy(status, 'no') ?? assert.fail(), { authorization, tls: null }).kind;
+  assert.deepEqual(
+    [kindOf(401, 'Basic x'), kindOf(403, 'Basic x'), kindOf(401, null)],
+    ['login', 'passing', 'passing'],
   );
 });

@@ -1,0 +1,123 @@
+import type { Ms } from '#lib/model/time.ts';
+
+import { waitMs } from './waits.ts';
+import type { Wait } from './waits.ts';
+
+export interface SlotRequest {
+  /** Requests that may wait for the same thing share a slot. `heartbeat` and `status` need no other server. */
+  readonly slot: string;
+  /** Requests with the same name ask the same question. */
+  readonly name: string;
+  /** It doesn't wait for those in its slot that are still in time. Absent: false. */
+  readonly isPipelined?: boolean;
+}
+
+/** A request that has timed out. It stays open, because only its end shows that the server has finished it. */
+export interface Overdue<Request> {
+  readonly request: Request;
+  readonly timedOutAt: Ms;
+  readonly wait: Wait;
+  /** When it is abandoned. */
+  readonly until: Ms;
+}
+
+/** What has happened to a question since it was last answered in time. */
+interface Unanswered {
+  readonly firstSentAt: Ms;
+  timedOutAt: Ms;
+  timeouts: number;
+  waits: number;
+}
+
+/** One timeout may be the fault of its connection, so a slot has room for a second try. */
+const TRIES = 2;
+
+/** Decides which requests of one cluster a server gets, by those that it hasn't answered. Times are monotonic. */
+export class Slots<Request extends SlotRequest> {
+  /** The oldest first. */
+  overdue: readonly Overdue<Request>[] = [];
+  /** When a second try last showed that a connection was lost. The others from before then probably are, too. */
+  lostAt: Ms = -Infinity;
+  readonly #silent = new Set<string>();
+  #inTime: readonly Request[] = [];
+  readonly #unanswered = new Map<string, Unanswered>();
+
+  /** @returns `sent` if it has taken its slot, `queued` if it must ask again when another has ended, or what holds it back */
+  ask(request: Request): 'sent' | 'queued' | Overdue<Request> {
+    if (request.isPipelined !== true && this.#inTime.some(({ slot }) => slot === request.slot))
+      return 'queued';
+    const blocker = this.blockerOf(request);
+    if (blocker === undefined) this.#inTime = [...this.#inTime, request];
+    return blocker ?? 'sent';
+  }
+
+  blockerOf({ slot, name }: SlotRequest): Overdue<Request> | undefined {
+    if (this.overdue.length === 0) return undefined;
+    const inSlot = this.overdue.filter(({ request }) => request.slot === slot);
+    const own = inSlot.findLast(({ request }) => request.name === name);
+    if (own !== undefined && this.timeoutsOf(name) >= TRIES) return own;
+    // A server that doesn't even speak about itself has enough to do.
+    const isSilent =
+      slot !== 'heartbeat' && (this.isSilent('heartbeat') || (slot !== 'status' && this.isSilent('status')));
+    return isSilent || inSlot.length >= TRIES ? (own ?? inSlot[0]) : undefined;
+  }
+
+  /** Whether a request of a slot has timed out since one was last answered in time. */
+  isSilent(slot: string): boolean {
+    return this.#silent.has(slot);
+  }
+
+  /** How often a question has timed out since it was last answered in time. */
+  timeoutsOf(name: string): number {
+    return this.#unanswered.get(name)?.timeouts ?? 0;
+  }
+
+  /** @returns when to abandon it */
+  timedOut(request: Request, wait: Wait, sentAt: Ms, at: Ms): Ms {
+    const run = this.#unanswered.get(request.name) ?? {
+      firstSentAt: sentAt,
+      timedOutAt: -Infinity,
+      timeouts: 0,
+      waits: 0,
+    };
+    this.#unanswered.set(request.name, run);
+    // Requests that were open together may have shared a connection.
+    if (sentAt >= run.timedOutAt) run.timeouts += 1;
+    run.timedOutAt = at;
+    this.#silent.add(request.slot);
+    // The wait of a check includes its timeout, which users choose.
+    const until = (wait === 'check' ? sentAt : at) + waitMs(wait, run.waits);
+    this.ended(request);
+    this.overdue = [...this.overdue, { request, timedOutAt: at, wait, until }];
+    return until;
+  }
+
+  ended(request: Request): void {
+    this.#inTime = this.#inTime.filter((each) => each !== request);
+    if (this.overdue.length > 0) this.overdue = this.overdue.filter((each) => each.request !== request);
+  }
+
+  /** Its wait is over. The server may go on with it, so the next wait is longer. */
+  abandoned(request: Request): void {
+    this.ended(request);
+    const run = this.#unanswered.get(request.name);
+    if (run !== undefined && this.overdue.every((each) => each.request.name !== request.name)) run.waits += 1;
+  }
+
+  /** Call it before `ended`. @returns the overdue requests that this answer shows to be lost */
+  answered(request: Request, at: Ms): readonly Overdue<Request>[] {
+    if (this.#unanswered.size === 0) return [];
+    const same = this.overdue.filter((each) => each.request.name === request.name);
+    const position = same.findIndex((each) => each.request === request);
+    if (position >= 0) return same.slice(0, position);
+    const run = this.#unanswered.get(request.name);
+    this.#unanswered.delete(request.name);
+    this.#silent.delete(request.slot);
+    if (run === undefined || (same.length === 0 && run.waits === 0)) return [];
+    this.lostAt = at;
+    // What timed out while heartbeats were lost has probably shared their fate.
+    return request.slot === 'heartbeat'
+      ? this.overdue.filter(({ timedOutAt }) => timedOutAt >= run.firstSentAt)
+      : same;
+  }
+}

@@ -1,3 +1,5 @@
+import { setImmediate } from 'node:timers/promises';
+
 import type { Ms } from '#lib/model/time.ts';
 
 type Work = () => void;
@@ -24,6 +26,15 @@ export class Agenda {
       this.after(ms, run);
     };
     this.after(ms, run);
+  }
+
+  /** As `runUntil`, but promises and streams get their turn after each millisecond that has work. */
+  async settleUntil(end: Ms): Promise<void> {
+    for (; this.now < end; this.now += 1)
+      for (let works; (works = this.#slots.get(this.now)) !== undefined; await setImmediate()) {
+        this.#slots.delete(this.now);
+        for (const work of works) work();
+      }
   }
 
   runUntil(end: Ms): void {

@@ -1,3 +1,6 @@
+import type { Socket } from 'node:net';
+
+import { createPlannedProber } from '#lib/detection/service/planned-prober.ts';
 import type { Reread } from '#lib/maintenance/confirmation.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { requestTo } from '#lib/consensus/readings/adapter.ts';
@@ -23,6 +26,8 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { createProber } from '#lib/systems/service/probers.ts';
 
 import type { Agenda } from './agenda.ts';
+import { virtualConnector } from './socket.ts';
+import type { Peer } from './socket.ts';
 
 export interface WatcherOptions {
   readonly name: string;
@@ -32,7 +37,8 @@ export interface WatcherOptions {
   readonly epoch: Ms;
   readonly random: () => number;
   /** @param read runs a callback that reads one of the monitor's sockets, at once or when its process resumes */
-  readonly connect: (read: (work: () => void) => void) => typeof createProber;
+  readonly peerAt?: (address: string) => Peer;
+  readonly connect?: (read: (work: () => void) => void) => typeof createProber;
   /** The addresses of names. */
   readonly resolved?: ReadonlyMap<string, readonly string[]>;
   readonly onEvent?: (event: NewEvent) => void;
@@ -44,7 +50,7 @@ export interface Gap {
 }
 
 /** The monitor's process in virtual time. Only this file knows how the monitor is driven. */
-export interface Watcher {
+export interface Watcher extends Disposable {
   readonly name: string;
   /** Null while the process is frozen. */
   projection(): Projection | null;
@@ -59,6 +65,8 @@ export interface Watcher {
   thaw(): void;
   /** Restarts the process with its stored state, which may arrive late. */
   restart(lateMs?: Ms): void;
+  /** Loads the same configuration again. */
+  reload(): void;
   readonly reread: Reread;
   /** Exactly these nodes are in maintenance from now on. */
   maintain(nodes: readonly string[]): void;
@@ -109,15 +117,18 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       for (const { cluster, members, missing, dropped } of effects.listed)
         seeds.follow(cluster, members, missing, dropped);
       if (effects.probes !== null) probes.sync(effects.probes);
+      for (const { key, endsWait } of effects.requests) if (endsWait === true) probes.endWait(key);
       for (const { key, afterMs, fresh } of effects.requests)
         if (afterMs === 0) probes.now(key, fresh);
         else probes.soon(key, afterMs, fresh);
     };
+    const sockets = new Set<Socket>();
+    const connector = options.peerAt ? virtualConnector(options.peerAt, sockets) : createConnector();
     const probes = createProbes({
       clock,
-      connector: createConnector(),
+      connector,
       random,
-      proberOf: connect(run),
+      proberOf: connect?.(run) ?? createPlannedProber,
       afterReads: (work) => work(),
       sleep: () => undefined,
       paceOf: monitor.state.paceOf,
@@ -127,23 +138,24 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       },
       onReset: ({ key }) => step({ kind: 'reset', key }),
     });
-    const connector = createConnector();
     const seeds = createSeeds({
       clock,
       connector,
       onFound: (cluster, found) => step({ kind: 'found', cluster, found }),
       onForeignMember: () => undefined,
-      requestTo: (address) => (endpoint, known) => {
-        const sent = requestTo({ scheme: 'http', address, access: OPEN_ACCESS }, endpoint, known);
-        if (sent === null) return null;
-        const prober = connect(run)(sent.target, { clock, connector, onReset: () => undefined });
-        return new Promise((resolve) => {
-          prober.probe(true, (answer) => {
-            prober.close();
-            resolve(answer);
+      ...(connect && {
+        requestTo: (address) => (endpoint, known) => {
+          const sent = requestTo({ scheme: 'http', address, access: OPEN_ACCESS }, endpoint, known);
+          if (sent === null) return null;
+          const prober = connect(run)(sent.target, { clock, connector, onReset: () => undefined });
+          return new Promise((resolve) => {
+            prober.probe(true, (answer) => {
+              prober.close();
+              resolve(answer);
+            });
           });
-        });
-      },
+        },
+      }),
       after: (ms, work) => {
         agenda.after(ms, () => run(work));
         return () => undefined; // only a restart cancels it, and `run` drops it then
@@ -183,7 +195,12 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     startup.begin(lateMs === 0 ? past : null);
     if (lateMs > 0) agenda.after(lateMs, () => run(() => startup.begin(past)));
     agenda.after(TICK_MS, () => run(tick));
-    return { state: monitor.state, probes, seeds, step, run, observers };
+    const end = (): void => {
+      probes.close();
+      seeds.close();
+      for (const socket of sockets) socket.destroy();
+    };
+    return { state: monitor.state, connector, seeds, step, run, observers, end };
   };
   let process = start(null);
   return {
@@ -211,17 +228,24 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     },
     restart: (lateMs) => {
       gaps.push({ from: agenda.now - FORGOTTEN_MS, to: agenda.now });
-      process.probes.close();
       const { projection, learned } = process.state;
+      const pools = { ...learned(), ...process.seeds.save() };
+      process.end();
       process = start(
         {
           projection: projectionToJson(projection()),
-          pools: { ...learned(), ...process.seeds.save() },
+          pools,
           lastAliveAt: clock.wall(),
         },
         lateMs,
       );
     },
+    reload: () => {
+      process.connector.gate.endWaits();
+      process.seeds.retry();
+      process.step({ kind: 'configured', config, discovered: new Map() });
+    },
+    [Symbol.dispose]: () => process.end(),
     reread: (probe, isRenewed) => process.observers.reread(probe, isRenewed),
     maintain: (nodes) => process.run(() => process.step({ kind: 'maintained', nodes })),
     acceptSize: (cluster) => process.step({ kind: 'size-accepted', cluster, actor: null }),

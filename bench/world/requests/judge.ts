@@ -1,0 +1,105 @@
+import type { ClusterStatus } from '#lib/events/projection.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { FiringAlert } from '../alerts.ts';
+import type { Fault, FaultKind } from './faults.ts';
+import type { Service } from './services.ts';
+
+/** A fault with its times. */
+export interface Episode extends Fault {
+  readonly kind: FaultKind;
+  readonly from: Ms;
+  readonly to: Ms;
+}
+
+/** What the judge knows about one service at one moment. */
+export interface Moment {
+  readonly now: Ms;
+  readonly service: Service;
+  /** Those that have begun. */
+  readonly episodes: readonly Episode[];
+  readonly status: ClusterStatus | undefined;
+  /** Its status before the first fault. */
+  readonly usual: ClusterStatus | undefined;
+  readonly pages: readonly FiringAlert[];
+}
+
+// These limits repeat the manual. They aren't imported, so that a change of the product's own shows.
+const MAX_OPEN = 6;
+/** A server with so few threads still has one for its clients, after the longest fault. */
+const THREADS = 12;
+const MAX_FAILED_LOGINS = 20;
+const PAGED_MS: Ms = 40_000;
+/** A gap of a minute is a warning. The rarest endpoint is read every 30 s, so its failures begin and show that much later. */
+const WARNED_MS: Ms = 130_000;
+/** After a wait: the rarest endpoint's interval and a second try, or the time for which an alert keeps firing. */
+const SETTLED_MS: Ms = 40_000;
+/** A monitor that starts during a 404 can't know that the endpoint was ever there. */
+const ABSENT_MS: Ms = 300_000;
+
+const hasRestarted = (episodes: readonly Episode[]): boolean =>
+  episodes.some(({ kind }) => kind === 'restart');
+
+/** When all must be as usual again. Waits can follow each other, as when a repeated request is lost. */
+export const recoveredAt = (episodes: readonly Episode[]): Ms =>
+  Math.max(
+    0,
+    ...episodes.map(
+      ({ to, waitMs, text }) => to + (hasRestarted(episodes) && text.startsWith('404') ? ABSENT_MS : waitMs),
+    ),
+  ) + SETTLED_MS;
+
+const kindsOf = (status: ClusterStatus | undefined): string =>
+  [status?.level, ...(status?.findings ?? []).map(({ kind }) => kind)].join(' ');
+
+const isAsUsual = ({ status, usual, pages }: Moment): boolean =>
+  pages.length === 0 && kindsOf(status) === kindsOf(usual);
+
+/** The endpoints that have been served before, but not since `from`. A write goes to any one server. */
+const unservedSince = ({ servers, vital, ofClients, others }: Service, from: Ms): string[] =>
+  [...vital, ...ofClients, ...others].flatMap((endpoint) => {
+    const serving = servers.filter(({ servedAt }) => servedAt.has(endpoint));
+    const late = serving.filter(({ servedAt }) => (servedAt.get(endpoint) ?? 0) < from);
+    return endpoint === '/v3/kv/txn' && late.length < serving.length
+      ? []
+      : late.map(({ name }) => `${name} ${endpoint}`);
+  });
+
+/** What is not yet as before the faults; null: nothing. */
+export const unrecovered = (moment: Moment): string | null => {
+  const [unread] = unservedSince(moment.service, Math.max(0, ...moment.episodes.map(({ to }) => to)));
+  if (unread !== undefined) return `${unread} isn’t read`;
+  return isAsUsual(moment)
+    ? null
+    : [kindsOf(moment.status), ...moment.pages.map(({ rule }) => rule)].join(', ');
+};
+
+/** The four properties of the gate. Each returns how it is violated; null: it holds. */
+export const PROPERTIES: Readonly<Record<string, (moment: Moment) => string | null>> = {
+  'no harm': ({ service, episodes }) => {
+    const rounds = 1 + episodes.filter(({ endsWaits }) => endsWaits).length;
+    for (const { name, hanging, failedLogins } of service.servers) {
+      const open = [...hanging.keys()].filter(({ socket }) => !socket.destroyed).length;
+      if (open > MAX_OPEN) return `${open} requests are open at ${name}`;
+      if (hanging.size >= rounds * THREADS) return `${hanging.size} threads of ${name} are taken`;
+      if (failedLogins > rounds * MAX_FAILED_LOGINS) return `${failedLogins} logins have failed at ${name}`;
+    }
+    return null;
+  },
+  'no false page': ({ pages, episodes }) =>
+    pages
+      .map(({ rule, subject }) => `${rule} ${subject}`)
+      .find((page) => !episodes.some(({ excuses }) => excuses?.test(page))) ?? null,
+  'no false calm': (moment) => {
+    const { now, episodes, pages, service, status } = moment;
+    const visibleAt = recoveredAt(episodes.filter(({ hides }) => hides)) - SETTLED_MS;
+    const outage = episodes.find(
+      ({ isOutage, from, to }) => isOutage && now < to && now >= Math.max(from, visibleAt) + PAGED_MS,
+    );
+    if (outage !== undefined && pages.length === 0) return `no page for “${outage.kind}”: ${kindsOf(status)}`;
+    const isLasting = episodes.some(({ from, to }) => from + WARNED_MS <= now && now < to);
+    const [unread] = isLasting && !hasRestarted(episodes) ? unservedSince(service, now - WARNED_MS) : [];
+    return unread !== undefined && isAsUsual(moment) ? `no warning that ${unread} isn’t read` : null;
+  },
+  recovery: (moment) => (moment.now < recoveredAt(moment.episodes) ? null : unrecovered(moment)),
+};

@@ -46,8 +46,8 @@ export class ClientError extends Error {
 
 /** The server doesn't accept the credentials, as opposed to a missing permission. */
 export class LoginRefused extends ClientError {
-  constructor(text: string) {
-    super('denied', text, 'login');
+  constructor(text: string, wait: Wait = 'login') {
+    super('denied', text, wait);
   }
 }
 

@@ -11,7 +11,7 @@ import { NotSent } from '#lib/runtime/network/gate/send.ts';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { ClientError, failureOf } from './client-attempt.ts';
+import { ClientError, failureOf, LoginRefused } from './client-attempt.ts';
 import type { Attempt, ClientRequest } from './client-attempt.ts';
 import { Landing } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
@@ -45,7 +45,7 @@ const tryOnce = async (request: ClientRequest, attempt: Attempt): Promise<Client
       outcome: 'denied',
       did,
       error: withPlace(address, standing.error),
-      ...(standing.kind === 'login' && REFUSED),
+      ...((standing.kind === 'login' || standing.status === 401) && REFUSED),
     };
   let result: ClientResult;
   let kind: Wait = write === null ? 'denied' : 'passing';
@@ -55,12 +55,18 @@ const tryOnce = async (request: ClientRequest, attempt: Attempt): Promise<Client
     if (cause instanceof NotSent) return null;
     if (cause instanceof ClientError) kind = cause.wait ?? kind;
     const { outcome, error } = failureOf(cause, signal);
-    result = { outcome, did, error: withPlace(address, error), ...(kind === 'login' && REFUSED) };
+    result = {
+      outcome,
+      did,
+      error: withPlace(address, error),
+      ...(cause instanceof LoginRefused && REFUSED),
+    };
   }
   const { outcome, error = '' } = result;
   // An expired certificate is reported as an outage, which must end with its renewal.
   const isPaused = outcome === 'denied' && (kind === 'handshake' || faultIn(error) !== 'certificate-expired');
-  if (isPaused) attempts.refused(name, { kind, error }, clock.mono());
+  if (isPaused)
+    attempts.refused(name, { kind, error, status: result.isLoginRefused ? 401 : null }, clock.mono());
   else if (outcome === 'ok' || outcome === 'failed') attempts.accepted(name);
   return result;
 };

@@ -110,9 +110,9 @@ test('single slow refusals don’t pause a check', async (t) => {
 
 test('a paused check tries ever more rarely, and goes on after a quick refusal', async (t) => {
   const { probe, answer, seen } = await startPaused(t);
-  for (const minutes of [1, 2, 4, 8, 15, 15]) {
+  for (const seconds of [58, 116, 231, 461, 900, 900]) {
     const before = seen.connections;
-    assert.match(await probe(minutes * 60_000 - 10_000), /^paused/);
+    assert.match(await probe(seconds * 1000 - 10_000), /^paused/);
     assert.equal(seen.connections, before);
     assert.match(await probe(10_000), /^paused/);
     assert.equal(seen.connections, before + 1);

@@ -95,7 +95,9 @@ test('while a member is silent about itself, other requests get no second try', 
   for (const silent of ['heartbeat', 'status']) {
     const { ask, hang } = start(t);
     hang('client');
-    hang(silent).end();
+    const unanswered = hang(silent);
+    assert.equal(states(ask('other'), ask('write')), 'held busy, sent');
+    unanswered.end();
     assert.equal(states(ask('client'), ask('other')), 'held overdue, sent');
     hang(silent === 'status' ? 'heartbeat' : 'status');
     for (const own of ['heartbeat', 'status']) {
@@ -113,7 +115,7 @@ test('an answer after lost heartbeats closes what has timed out with them, but n
     const before = hang('client');
     pass(1000);
     hang('heartbeat', 'heartbeat');
-    const during = hang('other');
+    const during = hang('status');
     pass(lostMs);
     ask('heartbeat').end();
     assert.equal(states(before, during), 'overdue, closed');

@@ -60,9 +60,9 @@ export class RequestQueue {
   }
 
   /** Tells a caller why its request isn't sent. */
-  explain({ name, slot }: SlotRequest, { wait, until }: Overdue<OpenRequest>, caller?: Caller): void {
-    const reason = this.slots.timeoutsOf(name) > 0 ? reasonOf(wait) : 'busy';
-    caller?.onHold?.({ reason, remainingMs: until - this.now() }, () => this.release(slot));
+  explain(held: SlotRequest, { request, wait, until }: Overdue<OpenRequest>, caller?: Caller): void {
+    const reason = this.slots.timeoutsOf(held) > 0 ? reasonOf(wait) : 'busy';
+    caller?.onHold?.({ reason, remainingMs: until - this.now() }, () => this.release(request.slot));
   }
 
   /** @returns false if it has to wait */

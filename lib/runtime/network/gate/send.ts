@@ -55,7 +55,7 @@ export const sendThrough = <T>(
       by = queue.slots.overdue.find((each) => each.request.name === given.name)?.request,
     ): void => {
       end(false);
-      reject(by !== undefined && queue.slots.timeoutsOf(given.name) > 0 ? new TimedOut(by) : new NotSent());
+      reject(by !== undefined && queue.slots.timeoutsOf(given) > 0 ? new TimedOut(by) : new NotSent());
     };
     const send = (): void => {
       if (timeout.aborted) return hold();

@@ -6,7 +6,7 @@ import type { Wait } from './waits.ts';
 export interface SlotRequest {
   /** Requests that may wait for the same thing share a slot. `heartbeat` and `status` need no other server. */
   readonly slot: string;
-  /** Requests with the same name ask the same question. */
+  /** Requests with the same slot and name ask the same question. */
   readonly name: string;
   /** It doesn't wait for those in its slot that are still in time. Absent: false. */
   readonly isPipelined?: boolean;
@@ -32,6 +32,8 @@ interface Unanswered {
 /** One timeout may be the fault of its connection, so a slot has room for a second try. */
 const TRIES = 2;
 
+const questionOf = ({ slot, name }: SlotRequest): string => `${slot} ${name}`;
+
 /** Decides which requests of one cluster a server gets, by those that it hasn't answered. Times are monotonic. */
 export class Slots<Request extends SlotRequest> {
   /** The oldest first. */
@@ -55,11 +57,15 @@ export class Slots<Request extends SlotRequest> {
     if (this.overdue.length === 0) return undefined;
     const inSlot = this.overdue.filter(({ request }) => request.slot === slot);
     const own = inSlot.findLast(({ request }) => request.name === name);
-    if (own !== undefined && this.timeoutsOf(name) >= TRIES) return own;
-    // A server that doesn't even speak about itself has enough to do.
-    const isSilent =
-      slot !== 'heartbeat' && (this.isSilent('heartbeat') || (slot !== 'status' && this.isSilent('status')));
-    return isSilent || inSlot.length >= TRIES ? (own ?? inSlot[0]) : undefined;
+    if (own !== undefined && this.timeoutsOf(own.request) >= TRIES) return own;
+    // A member that doesn't even speak about itself has enough to do. Its clients' view is still worth one request.
+    const silent = ['heartbeat', 'status'].find(
+      (each) => slot !== 'heartbeat' && slot !== each && this.isSilent(each),
+    );
+    if (silent === undefined && inSlot.length < TRIES) return undefined;
+    return (
+      own ?? inSlot[0] ?? this.overdue.find(({ request }) => slot === 'other' && request.slot === silent)
+    );
   }
 
   /** Whether a request of a slot has timed out since one was last answered in time. */
@@ -68,19 +74,19 @@ export class Slots<Request extends SlotRequest> {
   }
 
   /** How often a question has timed out since it was last answered in time. */
-  timeoutsOf(name: string): number {
-    return this.#unanswered.get(name)?.timeouts ?? 0;
+  timeoutsOf(request: SlotRequest): number {
+    return this.#unanswered.get(questionOf(request))?.timeouts ?? 0;
   }
 
   /** @returns when to abandon it */
   timedOut(request: Request, wait: Wait, sentAt: Ms, at: Ms): Ms {
-    const run = this.#unanswered.get(request.name) ?? {
+    const run = this.#unanswered.get(questionOf(request)) ?? {
       firstSentAt: sentAt,
       timedOutAt: -Infinity,
       timeouts: 0,
       waits: 0,
     };
-    this.#unanswered.set(request.name, run);
+    this.#unanswered.set(questionOf(request), run);
     // Requests that were open together may have shared a connection.
     if (sentAt >= run.timedOutAt) run.timeouts += 1;
     run.timedOutAt = at;
@@ -100,18 +106,19 @@ export class Slots<Request extends SlotRequest> {
   /** Its wait is over. The server may go on with it, so the next wait is longer. */
   abandoned(request: Request): void {
     this.ended(request);
-    const run = this.#unanswered.get(request.name);
-    if (run !== undefined && this.overdue.every((each) => each.request.name !== request.name)) run.waits += 1;
+    const run = this.#unanswered.get(questionOf(request));
+    if (run !== undefined && this.overdue.every((each) => questionOf(each.request) !== questionOf(request)))
+      run.waits += 1;
   }
 
   /** Call it before `ended`. @returns the overdue requests that this answer shows to be lost */
   answered(request: Request, at: Ms): readonly Overdue<Request>[] {
     if (this.#unanswered.size === 0) return [];
-    const same = this.overdue.filter((each) => each.request.name === request.name);
+    const same = this.overdue.filter((each) => questionOf(each.request) === questionOf(request));
     const position = same.findIndex((each) => each.request === request);
     if (position >= 0) return same.slice(0, position);
-    const run = this.#unanswered.get(request.name);
-    this.#unanswered.delete(request.name);
+    const run = this.#unanswered.get(questionOf(request));
+    this.#unanswered.delete(questionOf(request));
     this.#silent.delete(request.slot);
     if (run === undefined || (same.length === 0 && run.waits === 0)) return [];
     this.lostAt = at;

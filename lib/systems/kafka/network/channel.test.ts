@@ -13,7 +13,7 @@ import { QUORUM_API } from '../requests.ts';
 import { startKafkaNode } from '../testdata/kafka-node.ts';
 import { createKafkaProber } from './probe.ts';
 
-test('a broker that waits for its controller gets no further such request, but is still asked for its partitions', async (t) => {
+test('a broker that waits for its controller gets no third such request, but is still asked for its partitions', async (t) => {
   const voters = [{ id: 1, endOffset: 1, fetchedAt: 1 }];
   const broker = await startKafkaNode({
     role: 'broker',
@@ -38,12 +38,14 @@ test('a broker that waits for its controller gets no further such request, but i
     return { flight: prober.probe(false, resolve), outcome: promise.then(({ outcome }) => outcome) };
   };
 
-  const { flight } = send('members');
-  await eventually('it is held', () => held.length === 1);
-  flight.expire();
+  for (const count of [1, 2]) {
+    const { flight } = send('members');
+    await eventually('it is held', () => held.length === count);
+    flight.expire();
+  }
   assert.deepEqual([await send('members').outcome, await send('partitions').outcome], ['timeout', 'ok']);
-  assert.equal(held.length, 1);
+  assert.equal(held.length, 2);
   isAway = false;
-  held[0]?.();
+  for (const answer of held) answer();
   await eventually('it is asked again', async () => (await send('members').outcome) === 'ok');
 });

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { API } from '@platformatic/kafka';
 
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
-import { ClientError, failureOf } from '#lib/probes/client-attempt.ts';
+import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
@@ -52,7 +52,7 @@ const open = async (attempt: Attempt) => {
     if (signal.aborted) throw new ClientError('unreachable', 'no connection in time');
     const { outcome, error, status } = describeError(cause);
     // `connectKafka` has counted the refusal, and holds the next login back.
-    if (status === UNAUTHORIZED) throw new ClientError('denied', error, 'passing');
+    if (status === UNAUTHORIZED) throw new LoginRefused(error, 'passing');
     throw new ClientError(outcome === 'tls' || outcome === 'http-status' ? 'denied' : 'unreachable', error);
   }
 };

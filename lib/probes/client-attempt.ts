@@ -91,7 +91,11 @@ export const connect = async (
     throw signal.aborted ? new ClientError('unreachable', 'no connection in time') : cause;
   });
   // Without packets, we would never learn that its host is gone, or that its address has moved.
-  keepOpen?.(() => (socket.setKeepAlive(true, KEEP_ALIVE_MS).destroyed ? null : {}));
+  keepOpen?.(() =>
+    socket.setKeepAlive(true, KEEP_ALIVE_MS).destroyed
+      ? null
+      : { progress: `${socket.localPort} ${socket.bytesRead}` },
+  );
   return socket;
 };
 

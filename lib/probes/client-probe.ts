@@ -116,7 +116,11 @@ const connectOnce = async (
   const prober = create(target, { clock, connector, onReset: () => undefined });
   const { outcome, error, isRepeated } = await new Promise<ProbeAnswer>((resolve) => {
     const flight = prober.probe(false, resolve);
-    keepOpen?.(() => (flight.hasReachedServer?.() === false ? null : { wait: flight.wait?.() ?? 'request' }));
+    keepOpen?.(() =>
+      flight.hasReachedServer?.() === false
+        ? null
+        : { wait: flight.wait?.() ?? 'request', progress: flight.progress?.() },
+    );
     signal.addEventListener('abort', () => flight.expire(), { once: true });
   });
   prober.close();

@@ -11,6 +11,8 @@ export interface Flight {
   expire(): void;
   /** False while the server can't be working on it, because there is no connection yet. Absent: it may be. */
   hasReachedServer?(): boolean;
+  /** Changes when the server answers one of its steps. Absent: it has only one. */
+  progress?(): unknown;
   /** How long to await it after its timeout. Undefined: as usual. */
   wait?(): Wait | undefined;
 }
@@ -22,6 +24,7 @@ export const ENDED_FLIGHT: Flight = { expire: () => undefined };
 export const following = (current: () => Flight): Flight => ({
   expire: () => current().expire(),
   hasReachedServer: () => current().hasReachedServer?.() ?? true,
+  progress: () => current().progress?.() ?? current(),
   wait: () => current().wait?.(),
 });
 

@@ -49,10 +49,11 @@ test('a write that hangs stays open, and its failure stands until it has ended',
   assert.deepEqual([sent.length, open()], [3, 1]);
 });
 
-test('a check that wasn’t sent doesn’t fail', async () => {
+test('a check that wasn’t sent doesn’t fail, and reads that hang leave room for one write', async () => {
   const { sent, timeOut } = start();
-  for (let i = 0; i < 3; i += 1) assert.equal(await timeOut('read write'), 'failed unsent');
+  for (let i = 0; i < 2; i += 1) assert.equal(await timeOut('read write'), 'failed unsent');
   assert.equal(sent.length, 2);
+  assert.deepEqual([await timeOut('write'), await timeOut('write'), sent.length], ['failed', 'failed', 3]);
 });
 
 test('behind a request to which nothing has come back, the server is unreachable', async () => {

@@ -23,7 +23,7 @@ const unreached = (): ClientError => new ClientError('unreachable', 'no connecti
 
 const send = async <T>(
   attempt: Attempt,
-  place: Pick<AwaitedRequest<T>, 'slot' | 'name' | 'queuedMs'>,
+  place: Pick<AwaitedRequest<T>, 'slot' | 'name' | 'queuedMs' | 'isDecisive'>,
   run: Run<T>,
 ): Promise<T> => {
   const own = new AbortController();
@@ -54,7 +54,11 @@ export const runCheck = <T>(attempt: Attempt, name: string, run: Run<T>): Promis
   const { write, fallback } = attempt.target;
   // A server that only clients use gets no other heartbeats than the read.
   const slot = write === null && fallback === null ? 'heartbeat' : 'client';
-  return send(attempt, { slot, name, queuedMs: QUEUED_SHARE * (write ?? CLIENT_CHECK).timeoutMs }, run);
+  return send(
+    attempt,
+    { slot, name, isDecisive: write !== null, queuedMs: QUEUED_SHARE * (write ?? CLIENT_CHECK).timeoutMs },
+    run,
+  );
 };
 
 /**

@@ -57,6 +57,7 @@ export class QueuedProber implements Prober, Flight {
       isReused: false,
       send: () => this.#send(request, fresh),
       hold: (by) => this.#hold(request, by.name),
+      progress: () => request.flight?.progress?.(),
       abort: () => {
         request.flight?.expire();
         request.connection?.close();

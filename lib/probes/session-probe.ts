@@ -107,6 +107,7 @@ export const createSessionProber = (
           else used.stop.abort();
         },
         hasReachedServer: () => socket?.connecting === false,
+        progress: () => socket?.bytesRead,
         wait: () => (socket === null ? undefined : waitOf?.(socket)),
       };
     },

@@ -182,9 +182,9 @@ const watch = async (t: TestContext, system: System) => {
 };
 
 for (const system of SYSTEMS)
-  test(`${system.id}: a member that needs 30 s for all but its heartbeat has four requests at most, fails without a gap, and recovers within an interval`, async (t) => {
+  test(`${system.id}: a member that needs 30 s for all but its heartbeat has five requests at most, fails without a gap, and recovers within an interval`, async (t) => {
     const { most, during, after } = await watch(t, system);
-    assert.ok(most >= 1 && most <= 4, `${most} at once`);
+    assert.ok(most >= 1 && most <= 5, `${most} at once`);
     // A request that waits for its turn fails once the one before it has timed out.
     const longestMs = Math.max(...during.keys().map(({ timeoutMs }) => timeoutMs));
     const hasWrite = during.keys().some(({ endpoint }) => endpoint === 'write');

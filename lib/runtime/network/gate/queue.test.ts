@@ -22,13 +22,14 @@ const start = (t: TestContext) => {
       name,
       state: 'queued',
       remainingMs: 0,
+      steps: 0,
       endWait: (): void => undefined,
       end: (isAnswered = true) => void ((asked.state = 'ended'), queue.end(request, isAnswered)),
       timeOut: (wait: Wait = 'request') =>
         void ((asked.state = 'overdue'), queue.keep(request, wait, sentAt)),
     };
     const request: QueuedRequest = {
-      name,
+      name: name.replace(/.*:/, ''),
       isPipelined,
       slot: name.replace(/:.*/, ''),
       caller: {
@@ -38,6 +39,7 @@ const start = (t: TestContext) => {
       },
       send: () => (asked.state = 'sent'),
       abort: () => (asked.state = 'closed'),
+      progress: () => asked.steps,
       hold: () => undefined,
     };
     queue.add(request);
@@ -120,6 +122,26 @@ test('an answer after lost heartbeats closes what has timed out with them, but n
     ask('heartbeat').end();
     assert.equal(states(before, during), 'overdue, closed');
   }
+});
+
+test('with four overdue requests, only the heartbeat gets a second try', (t) => {
+  const { ask, hang } = start(t);
+  for (const name of ['other', 'other', 'client', 'lookup']) hang(name);
+  assert.equal(states(ask('client'), hang('heartbeat'), ask('heartbeat')), 'held overdue, overdue, sent');
+});
+
+test('a request whose steps are being answered is awaited for five minutes', (t) => {
+  const { hang, pass } = start(t);
+  const slow = hang('client');
+  for (; slow.state === 'overdue' && slow.steps < 10; pass(60_000)) slow.steps += 1;
+  assert.equal(slow.steps, 5);
+});
+
+test('the same name in another slot is another question', (t) => {
+  const { ask, hang } = start(t);
+  const overdue = hang('other:a');
+  ask('heartbeat:a').end();
+  assert.equal(overdue.state, 'overdue');
 });
 
 test('a heartbeat that was only slow closes nothing', (t) => {

@@ -2,12 +2,14 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { Slots } from './slots.ts';
 import type { Overdue, SlotRequest } from './slots.ts';
-import { reasonOf } from './waits.ts';
+import { PROGRESSING_MS, reasonOf } from './waits.ts';
 import type { Caller, Wait } from './waits.ts';
 
 export interface OpenRequest extends SlotRequest {
   /** Closes its connection. */
   abort(): void;
+  /** For a request of several steps, such as a login and a query: changes when the server answers one. */
+  progress?(): unknown;
   /** Once it has timed out: nothing has come back at all, so the server may be out of our reach. */
   isUnreached?: boolean;
 }
@@ -46,7 +48,10 @@ export class RequestQueue {
   /** A request has timed out. It keeps its place until it ends, or its wait does. */
   keep(request: OpenRequest, wait: Wait, sentAt: Ms): void {
     const until = this.slots.timedOut(request, wait, sentAt, this.now());
+    const progress = request.progress?.();
     const abandon = (): void => {
+      if (request.progress?.() !== progress && until - sentAt < PROGRESSING_MS)
+        return this.keep(request, wait, sentAt);
       this.slots.abandoned(request);
       this.#close([{ request }]);
     };

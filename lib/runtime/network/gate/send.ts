@@ -7,6 +7,7 @@ import type { Wait } from './waits.ts';
 export interface Kept extends Pick<OpenRequest, 'isUnreached'> {
   /** Absent: `request`. */
   readonly wait?: Wait;
+  readonly progress?: unknown;
 }
 
 /** A request has timed out, or was held back because the same one has. */
@@ -78,7 +79,7 @@ export const sendThrough = <T>(
       isAborted = true;
       given.abort();
     };
-    const request: QueuedRequest = { ...given, send, hold, abort };
+    const request: QueuedRequest = { ...given, send, hold, abort, progress: () => given.kept()?.progress };
     if (timeout.aborted) return hold();
     timeout.addEventListener('abort', timeOut, { once: true });
     if (given.queuedMs !== undefined) timer = setTimeout(timeOut, given.queuedMs).unref();

@@ -10,6 +10,8 @@ export interface SlotRequest {
   readonly name: string;
   /** It doesn't wait for those in its slot that are still in time. Absent: false. */
   readonly isPipelined?: boolean;
+  /** Other questions never hold it back, because only it can show an outage. Absent: false. */
+  readonly isDecisive?: boolean;
 }
 
 /** A request that has timed out. It stays open, because only its end shows that the server has finished it. */
@@ -31,6 +33,8 @@ interface Unanswered {
 
 /** One timeout may be the fault of its connection, so a slot has room for a second try. */
 const TRIES = 2;
+/** With this many overdue requests, only the heartbeat gets one. */
+const CROWDED = 4;
 
 const questionOf = ({ slot, name }: SlotRequest): string => `${slot} ${name}`;
 
@@ -53,16 +57,18 @@ export class Slots<Request extends SlotRequest> {
     return blocker ?? 'sent';
   }
 
-  blockerOf({ slot, name }: SlotRequest): Overdue<Request> | undefined {
+  blockerOf({ slot, name, isDecisive = false }: SlotRequest): Overdue<Request> | undefined {
     if (this.overdue.length === 0) return undefined;
     const inSlot = this.overdue.filter(({ request }) => request.slot === slot);
     const own = inSlot.findLast(({ request }) => request.name === name);
     if (own !== undefined && this.timeoutsOf(own.request) >= TRIES) return own;
+    if (own === undefined && isDecisive) return undefined;
+    const isCrowded = slot !== 'heartbeat' && this.overdue.length >= CROWDED;
     // A member that doesn't even speak about itself has enough to do. Its clients' view is still worth one request.
     const silent = ['heartbeat', 'status'].find(
       (each) => slot !== 'heartbeat' && slot !== each && this.isSilent(each),
     );
-    if (silent === undefined && inSlot.length < TRIES) return undefined;
+    if (silent === undefined && !isCrowded && inSlot.length < TRIES) return undefined;
     return (
       own ?? inSlot[0] ?? this.overdue.find(({ request }) => slot === 'other' && request.slot === silent)
     );

@@ -35,6 +35,9 @@ const WAITS = {
   handshake: ['ban', doubling(1.8, THREE_WEEKS)],
 } as const satisfies Record<string, readonly [Hold['reason'], readonly number[]]>;
 
+/** For how long a wait begins again if the server has answered a step of the request meanwhile. */
+export const PROGRESSING_MS: Ms = 300_000;
+
 export type Wait = keyof typeof WAITS;
 
 /** @param before how many such waits have gone before it in a row */

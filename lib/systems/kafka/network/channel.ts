@@ -58,7 +58,7 @@ export const openAwaitedChannel: OpenChannel = async (place, options, stop, time
       caller,
       isPipelined: true,
       abort: () => own.abort(),
-      kept: () => (socket?.connecting === false ? {} : null),
+      kept: () => (socket?.connecting === false ? { progress: socket.bytesRead } : null),
       run: () => {
         open += 1;
         return work().finally(() => (open -= 1));

@@ -36,7 +36,7 @@ const open = async (attempt: Attempt) => {
   const { target, connector, clock, caller, signal, keepOpen } = attempt;
   let socket: Socket | undefined;
   let isUnreached = true;
-  keepOpen?.(() => (socket?.connecting === false ? { isUnreached } : null));
+  keepOpen?.(() => (socket?.connecting === false ? { isUnreached, progress: socket.bytesRead } : null));
   const options = { connector, clock, caller, onSocket: (opened: Socket) => void (socket = opened) };
   const timeout = (signal.aborted ? Promise.resolve() : once(signal, 'abort')).then(() =>
     Promise.reject(signal.reason),

@@ -100,6 +100,7 @@ export const withRelay = (
         first.resolve(own.promise);
       },
       hasReachedServer,
+      progress: () => flight.progress?.(),
     };
   };
   return {

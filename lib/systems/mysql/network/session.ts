@@ -25,7 +25,7 @@ export const inSession =
     keepOpen?.(() =>
       socket === undefined || socket.connecting || socket.destroyed
         ? null
-        : { isUnreached: socket.bytesRead === 0, wait: waitOf(socket) },
+        : { isUnreached: socket.bytesRead === 0, progress: socket.bytesRead, wait: waitOf(socket) },
     );
     const aborted = Promise.withResolvers<never>();
     const giveUp = (): void => aborted.reject(new ClientError('unreachable', 'no connection in time'));

@@ -95,6 +95,7 @@ export const withChannel = async <T>(
         ? null
         : {
             isUnreached: socket.bytesRead === 0,
+            progress: socket.bytesRead,
             // A node never confirms a message that it has passed on to a leader that is gone.
             wait: mayLeaveEarly ? 'forwarded' : 'uncancellable',
           },

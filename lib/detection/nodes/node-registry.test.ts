@@ -36,3 +36,15 @@ test('a cluster forgets the metrics of a member that was replaced', () => {
     ['n1', 'n2'],
   );
 });
+
+test('a new plan doesn’t queue the clusters that it leaves alone', () => {
+  const { configure, run, state, now } = playStarved();
+  const fleet = (last: string): string =>
+    JSON.stringify({ clusters: [clusterOf('kv', 'n1', 'n2', 'n3'), clusterOf('other', last)] });
+  configure(fleet('m1'));
+  run(30_500);
+  configure(fleet('m2'));
+  const plannedAt = now();
+  run(100);
+  assert.ok((state.groups.get('kv')?.outlook()?.at ?? Infinity) < plannedAt);
+});

@@ -59,7 +59,11 @@ export interface NodeRegistryOptions {
 /** Five minutes, one point per second. */
 const HISTORY = 300;
 
-const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+const same = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** The adapter is most of a plan, and usually the same object. */
+const samePlan = (a: Group['plan'] | undefined, b: Group['plan']): boolean =>
+  same(a?.adapter, b.adapter) && same({ ...a, adapter: null }, { ...b, adapter: null });
 
 /** Whether a plan has the members of a cluster of which only the seeds were known. */
 const isResolved = (before: Group | undefined, { clusters }: Plan): boolean =>
@@ -190,6 +194,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     sync: (plan, by, at) => {
       const isStale = !same(detection, by);
       detection = by;
+      const earlier = new Set<unknown>([...nodes.values(), ...groups.values()]);
       removeGone(plan);
       emitRemoved(plan);
       // A node whose readiness changes keeps what it has learned.
@@ -202,7 +207,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
         const before = groups.get(id);
         const former = recalled?.clusters.get(id);
         const stored = former?.quorum === null ? undefined : former;
-        if (stored === undefined && same(before?.plan, cluster)) continue;
+        if (stored === undefined && samePlan(before?.plan, cluster)) continue;
         // Seeds weren't members, so nobody has joined or left.
         const status = isResolved(before, plan) ? undefined : output.projection().clusters.get(id);
         groups.set(
@@ -231,7 +236,10 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       for (const id of plan.nodes.keys()) versions.touch(`n:${id}`);
       for (const group of groups.values()) {
         refreshMemberships(group);
-        changed.add(group);
+        // Each election makes a new plan, and a whole fleet would queue before the clusters that have news.
+        const { adapter, dependsOn, members } = group.plan;
+        const isSame = earlier.has(group) && members.every(({ node }) => earlier.has(nodes.get(node)));
+        if (!isSame || adapter === null || dependsOn !== undefined) changed.add(group);
       }
     },
   };

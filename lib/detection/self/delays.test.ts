@@ -83,7 +83,7 @@ test('a cluster with news is late until it is evaluated', () => {
   run(6000);
   assert.equal(Math.max(...delays), 0);
   world.isSliced = true; // time for one cluster in each tick
-  configure(JSON.stringify({ clusters }));
+  world.leader = null;
   run(4000);
   assert.ok(Math.max(...delays) >= 1);
 });

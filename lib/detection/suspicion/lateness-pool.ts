@@ -125,7 +125,7 @@ export const createLatenessPool = (now: Ms, state: string | null = null): Latene
         v: 1,
         at: decayedAt,
         n: count,
-        h: [...histogram].map((n) => Number(n.toPrecision(7))),
+        h: [...histogram].map((n) => (Number.isInteger(n) ? n : Number(n.toPrecision(7)))),
       }),
   };
 };

@@ -287,6 +287,7 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
   return {
     probe: (fresh, done) => {
       if (fresh) connection.drop();
+      const wasOpen = connection.isOpen;
       inFlight += 1;
       const landing = new Landing(options.clock, (answer) => {
         inFlight -= 1;
@@ -306,7 +307,7 @@ const createUndiciProber = (target: HttpTarget, options: ProberOptions): Prober 
           landing.land('timeout', text);
           connection.abort(transfer);
         },
-        hasReachedServer: () => transfer.phase !== 'connect',
+        hasReachedServer: () => wasOpen || transfer.phase !== 'connect',
       };
     },
     close: () => {

@@ -22,6 +22,10 @@ const start = () => {
   const timeOut = async (names: string, kept: Kept = {}): Promise<string> => {
     const timeout = new AbortController();
     const attempt = attemptOf(timeout.signal);
+    const read: Attempt = {
+      ...attempt,
+      target: { ...target, write: null, fallback: { kind: 'tcp', ...place } },
+    };
     const run = ({ signal, keepOpen }: Attempt) => {
       keepOpen?.(() => kept);
       return new Promise<void>((finish) => sent.push({ signal, finish }));
@@ -29,9 +33,10 @@ const start = () => {
     const results = names
       .split(' ')
       .map((name) =>
-        (name === 'step' ? runStep(attempt, 'write', run) : runCheck(attempt, name, run)).catch(
-          (cause: ClientError | NotSent) => (cause instanceof NotSent ? 'unsent' : cause.outcome),
-        ),
+        (name === 'step'
+          ? runStep(attempt, 'write', run)
+          : runCheck(name === 'read' ? read : attempt, name, run)
+        ).catch((cause: ClientError | NotSent) => (cause instanceof NotSent ? 'unsent' : cause.outcome)),
       );
     timeout.abort();
     return (await Promise.all(results)).join(' ');
@@ -49,11 +54,21 @@ test('a write that hangs stays open, and its failure stands until it has ended',
   assert.deepEqual([sent.length, open()], [3, 1]);
 });
 
-test('a check that wasn’t sent doesn’t fail, and reads that hang leave room for one write', async () => {
+test('a read that wasn’t sent doesn’t fail', async () => {
   const { sent, timeOut } = start();
-  for (let i = 0; i < 2; i += 1) assert.equal(await timeOut('read write'), 'failed unsent');
+  for (let i = 0; i < 3; i += 1) assert.equal(await timeOut('write read'), 'failed unsent');
   assert.equal(sent.length, 2);
-  assert.deepEqual([await timeOut('write'), await timeOut('write'), sent.length], ['failed', 'failed', 3]);
+});
+
+test('reads that hang leave room for one write', async () => {
+  const { sent, timeOut } = start();
+  await timeOut('read');
+  assert.deepEqual(
+    [await timeOut('read write'), await timeOut('write'), sent.length],
+    ['failed failed', 'failed', 3],
+  );
+  const late = start();
+  for (const name of ['read', 'read', 'write']) assert.equal(await late.timeOut(name), 'failed');
 });
 
 test('behind a request to which nothing has come back, the server is unreachable', async () => {

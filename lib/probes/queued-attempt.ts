@@ -8,8 +8,8 @@ import type { AwaitedRequest, Kept } from '#lib/runtime/network/gate/send.ts';
 import { ClientError } from './client-attempt.ts';
 import type { Attempt } from './client-attempt.ts';
 
-/** The share of its timeout that a check may spend in the queue. The member needs the rest. */
-const QUEUED_SHARE = 1 / 3;
+/** How long a read may wait in the queue. The member needs the rest of its timeout. */
+const QUEUED_MS = CLIENT_CHECK.timeoutMs / 3;
 
 /** Without a reason, each abort would capture a stack trace. */
 export const ENDED = new DOMException('the check has ended', 'AbortError');
@@ -54,11 +54,7 @@ export const runCheck = <T>(attempt: Attempt, name: string, run: Run<T>): Promis
   const { write, fallback } = attempt.target;
   // A server that only clients use gets no other heartbeats than the read.
   const slot = write === null && fallback === null ? 'heartbeat' : 'client';
-  return send(
-    attempt,
-    { slot, name, isDecisive: write !== null, queuedMs: QUEUED_SHARE * (write ?? CLIENT_CHECK).timeoutMs },
-    run,
-  );
+  return send(attempt, { slot, name, isDecisive: write !== null, queuedMs: QUEUED_MS }, run);
 };
 
 /**

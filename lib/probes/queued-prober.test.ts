@@ -107,6 +107,15 @@ test('a timeout on a reused connection isn’t reported, unless a new one times 
   assert.deepEqual(results(), [], 'late responses are dropped');
 });
 
+test('after a timeout on a new connection, only a status gets a second try', (t) => {
+  const { endpoint, open, pass } = start(t);
+  for (const slot of ['other', 'other', 'status', 'status']) {
+    endpoint(slot, slot).probe();
+    pass(TIMEOUT_MS);
+  }
+  assert.deepEqual(open(), ['other', 'status', 'status']);
+});
+
 test('a request is given up after a minute, or when the member can’t be reached', (t) => {
   const { endpoint, open, pass, queue, member } = start(t);
   const slow = endpoint('/a', 'other');
@@ -131,9 +140,9 @@ test('a request keeps its place when its endpoint is no longer probed', (t) => {
   for (const each of [sent, waiting, endpoint('/c', 'other')]) each.probe();
   waiting.close();
   sent.close();
-  assert.deepEqual(open(), ['/a', '/c']);
+  assert.deepEqual(open(), ['/a']);
   answer('/a');
-  assert.deepEqual([open(), results()], [['/c'], []]);
+  assert.deepEqual([open(), results()], [[], ['/c wasn’t requested, because there is no answer from /a']]);
 });
 
 test('after any number of timeouts, a recovery is seen by the next probe', (t) => {

@@ -27,6 +27,7 @@ interface Request extends QueuedRequest {
   flight: Flight | null;
   connection: Prober | null;
   isReused: boolean;
+  fillsSlot: boolean;
 }
 
 /** Probes an endpoint of a member through its queue. A response that comes after its timeout is outdated, and is dropped. */
@@ -55,6 +56,7 @@ export class QueuedProber implements Prober, Flight {
       flight: null,
       connection: null,
       isReused: false,
+      fillsSlot: false,
       send: () => this.#send(request, fresh),
       hold: (by) => this.#hold(request, by.name),
       progress: () => request.flight?.progress?.(),
@@ -104,10 +106,11 @@ export class QueuedProber implements Prober, Flight {
     // If another connection was lost without a sign, this one probably was too.
     const isFresh = fresh || slots.isSilent('heartbeat') || (this.#answeredAt ?? Infinity) < slots.lostAt;
     request.sentAt = clock.mono();
-    request.isReused = !isFresh && this.#answeredAt !== null;
     try {
       request.connection = this.#connection ??= this.#open();
       request.flight = request.connection.probe(isFresh, end);
+      request.isReused =
+        !isFresh && this.#answeredAt !== null && request.flight.hasReachedServer?.() !== false;
     } catch (cause) {
       new Landing(clock, end).land('unreachable', `the probe could not be sent: ${messageOf(cause)}`);
     }
@@ -143,6 +146,8 @@ export class QueuedProber implements Prober, Flight {
   #keep(request: Request, sentAt: Ms): void {
     this.#forget();
     this.#connection = this.#answeredAt = null;
+    // These may wait for another server, and hold one of few threads. Without them, nobody is paged at once.
+    request.fillsSlot = request.slot === 'other' && !request.isReused;
     request.queue.keep(
       request,
       request.flight?.wait?.() ?? (request.slot === 'heartbeat' ? 'heartbeat' : 'request'),

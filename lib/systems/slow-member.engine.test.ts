@@ -78,7 +78,9 @@ const planFor = (system: System, address: string) => {
     name: 'slow',
     system: system.id,
     ...(listsMembers(system) ? { seeds: [address] } : { members: [{ node: address, address }] }),
-    basic_auth: { username: 'quorate', password: 'secret' },
+    ...(system.id === 'vault'
+      ? { authorization: { credentials: 'secret' } }
+      : { basic_auth: { username: 'quorate', password: 'secret' } }),
     ...(writes === undefined
       ? {}
       : { write_check: { address, ...(writes === 'request' ? { path: '/write' } : {}) } }),
@@ -174,17 +176,21 @@ const watch = async (t: TestContext, system: System) => {
   const queues = [slow, database].map(({ port }) =>
     connector.gate.queue(`127.0.0.1:${port}`, clock, { cluster: 'slow' }),
   );
-  const isFree = (): boolean => queues.every((queue) => queue.slots.overdue.length === 0);
+  const isFree = (): boolean =>
+    inFlight.size === 0 && queues.every((queue) => queue.slots.overdue.length === 0);
   await eventually('the late answers', isFree, 60_000, 0);
   const longestMs = Math.max(...specs.map(({ intervalMs }) => intervalMs));
   while (now <= RECOVERY_AT + longestMs) await step(() => true);
   return { most: Math.max(slow.state.most, database.state.most), during, after: answers };
 };
 
+/** Patroni has only five threads. Writes to an address for Vault's clients are closed at their timeout, and still count here. */
+const MOST: Record<string, number> = { patroni: 3, vault: 7 };
+
 for (const system of SYSTEMS)
-  test(`${system.id}: a member that needs 30 s for all but its heartbeat has five requests at most, fails without a gap, and recovers within an interval`, async (t) => {
+  test(`${system.id}: a member that needs 30 s for all but its heartbeat gets few requests, fails without a gap, and recovers within an interval`, async (t) => {
     const { most, during, after } = await watch(t, system);
-    assert.ok(most >= 1 && most <= 5, `${most} at once`);
+    assert.ok(most >= 1 && most <= (MOST[system.id] ?? 5), `${most} at once`);
     // A request that waits for its turn fails once the one before it has timed out.
     const longestMs = Math.max(...during.keys().map(({ timeoutMs }) => timeoutMs));
     const hasWrite = during.keys().some(({ endpoint }) => endpoint === 'write');

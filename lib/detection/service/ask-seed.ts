@@ -11,14 +11,12 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 import type { ClusterConfig } from '../monitor-config.ts';
 import { detectProtocol, inOneProtocol, systemsSpeaking } from './address-protocol.ts';
 import { querySeed } from './query-seed.ts';
-import type { RequestEndpoint, SeedAnswer, SeedQuery } from './query-seed.ts';
+import type { SeedAnswer, SeedQuery } from './query-seed.ts';
 import { requestByProbe } from './seed-requests.ts';
 
 export interface AskOptions {
   readonly clock: Clock;
   readonly connector: Connector;
-  /** For simulations, which have no connections: how to send requests. */
-  readonly requestTo?: (address: HostPort) => RequestEndpoint;
 }
 
 /** What the search for the system at an address has found out so far. */
@@ -70,7 +68,7 @@ const searchSystem = async (
  * @param system the one that runs there, or the search for it
  */
 export const askSeed = async (
-  { clock, connector, requestTo }: AskOptions,
+  { clock, connector }: AskOptions,
   cluster: ClusterConfig,
   address: HostPort,
   system: Adapter | SystemSearch,
@@ -80,15 +78,11 @@ export const askSeed = async (
   const query: SeedQuery = {
     origin: `${cluster.scheme}://${address}`,
     adapters: known === null ? [...SYSTEMS, etcdByMetrics] : [known],
-    request:
-      requestTo?.(address) ??
-      requestByProbe(member, connector, clock, { cluster: cluster.name, isKnown: known !== null }),
+    request: requestByProbe(member, connector, clock, { cluster: cluster.name, isKnown: known !== null }),
     cluster: cluster.name,
   };
   try {
-    const answer = await ('id' in system || requestTo !== undefined
-      ? querySeed(query)
-      : searchSystem(query, member, connector, system));
+    const answer = await ('id' in system ? querySeed(query) : searchSystem(query, member, connector, system));
     if (known === etcd && !answer.ok && isForRootOnly(answer.error)) {
       const listed = await querySeed({ ...query, adapters: [etcdWithoutStatus] });
       if (listed.ok) return { ...listed, adapter: etcd };

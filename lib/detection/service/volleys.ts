@@ -95,6 +95,8 @@ export const createSend = (
       connector: options.connector,
       caller: {
         cluster: entry.spec.job,
+        onFree: () =>
+          queueMicrotask(() => entry.held !== null && send([entry], entry.spec.timeoutMs, false, true)),
         onHold: (hold, end) => {
           // A write may be held back at several members.
           const before = entry.held;

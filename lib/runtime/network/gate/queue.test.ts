@@ -34,6 +34,7 @@ const start = (t: TestContext) => {
       slot: name.replace(/:.*/, ''),
       caller: {
         cluster,
+        onFree: () => (asked.state = 'invited'),
         onHold: ({ reason, remainingMs }, endWait) =>
           Object.assign(asked, { state: `held ${reason}`, remainingMs, endWait }),
       },
@@ -142,6 +143,13 @@ test('the same name in another slot is another question', (t) => {
   const overdue = hang('other:a');
   ask('heartbeat:a').end();
   assert.equal(overdue.state, 'overdue');
+});
+
+test('when a wait ends, those that another question has held back may ask first', (t) => {
+  const { ask, hang, pass } = start(t);
+  const [, , own, other] = [hang('other:a'), hang('other:a'), ask('other:a'), ask('other:b')];
+  pass(60_000);
+  assert.equal(states(own, other), 'held overdue, invited');
 });
 
 test('a heartbeat that was only slow closes nothing', (t) => {

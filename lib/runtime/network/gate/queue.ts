@@ -27,6 +27,8 @@ export class RequestQueue {
   /** Monotonic. */
   readonly now: () => Ms;
   #waiting: readonly QueuedRequest[] = [];
+  /** Who was held back by whose request, the earliest first. */
+  readonly #passedOver = new Map<Caller, OpenRequest>();
   readonly #timers = new Map<OpenRequest, NodeJS.Timeout>();
 
   constructor(now: () => Ms) {
@@ -67,6 +69,7 @@ export class RequestQueue {
   /** Tells a caller why its request isn't sent. */
   explain(held: SlotRequest, { request, wait, until }: Overdue<OpenRequest>, caller?: Caller): void {
     const reason = this.slots.timeoutsOf(held) > 0 ? reasonOf(wait) : 'busy';
+    if (caller?.onFree !== undefined && held.name !== request.name) this.#passedOver.set(caller, request);
     caller?.onHold?.({ reason, remainingMs: until - this.now() }, () => this.release(request.slot));
   }
 
@@ -98,5 +101,8 @@ export class RequestQueue {
     for (const { request } of overdue) this.#remove(request);
     for (const { request } of overdue) request.abort();
     this.#advance();
+    if (this.#passedOver.size === 0) return;
+    for (const [caller, by] of Array.from(this.#passedOver))
+      if (!this.#timers.has(by) && this.#passedOver.delete(caller)) caller.onFree?.();
   }
 }

@@ -125,7 +125,7 @@ test('each kind of refusal has its waits, and short ones where the request has w
     ['passing', passing, passing],
     ['absent', [0, 30, 90, 210, 450, 750], passing],
     ['denied', [0, 30, 90, 210, 450, 750], passing],
-    ['cancelled', [0, 10, 30, 70, 130, 190], [0, 10, 30, 70, 130, 190]],
+    ['cancelled', [0, 1, 11, 31, 71, 131], [0, 1, 11, 31, 71, 131]],
   ] as const) {
     const run = play();
     assert.deepEqual(run(1000, { a: kind }).a?.slice(0, 6), never, kind);

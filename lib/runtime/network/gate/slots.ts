@@ -12,6 +12,8 @@ export interface SlotRequest {
   readonly isPipelined?: boolean;
   /** Other questions never hold it back, because only it can show an outage. Absent: false. */
   readonly isDecisive?: boolean;
+  /** It leaves no room for a second try. Absent: false. */
+  readonly fillsSlot?: boolean;
 }
 
 /** A request that has timed out. It stays open, because only its end shows that the server has finished it. */
@@ -50,7 +52,7 @@ export class Slots<Request extends SlotRequest> {
 
   /** @returns `sent` if it has taken its slot, `queued` if it must ask again when another has ended, or what holds it back */
   ask(request: Request): 'sent' | 'queued' | Overdue<Request> {
-    if (request.isPipelined !== true && this.#inTime.some(({ slot }) => slot === request.slot))
+    if (!request.isPipelined && !request.isDecisive && this.#inTime.some(({ slot }) => slot === request.slot))
       return 'queued';
     const blocker = this.blockerOf(request);
     if (blocker === undefined) this.#inTime = [...this.#inTime, request];
@@ -63,12 +65,13 @@ export class Slots<Request extends SlotRequest> {
     const own = inSlot.findLast(({ request }) => request.name === name);
     if (own !== undefined && this.timeoutsOf(own.request) >= TRIES) return own;
     if (own === undefined && isDecisive) return undefined;
+    const isFull = inSlot.length >= TRIES || inSlot.some(({ request }) => request.fillsSlot);
     const isCrowded = slot !== 'heartbeat' && this.overdue.length >= CROWDED;
     // A member that doesn't even speak about itself has enough to do. Its clients' view is still worth one request.
     const silent = ['heartbeat', 'status'].find(
       (each) => slot !== 'heartbeat' && slot !== each && this.isSilent(each),
     );
-    if (silent === undefined && !isCrowded && inSlot.length < TRIES) return undefined;
+    if (silent === undefined && !isCrowded && !isFull) return undefined;
     return (
       own ?? inSlot[0] ?? this.overdue.find(({ request }) => slot === 'other' && request.slot === silent)
     );

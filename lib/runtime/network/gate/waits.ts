@@ -21,7 +21,7 @@ const WAITS = {
 
   // After a request has ended.
   /** We had to close it, although the server may go on with it. */
-  cancelled: ['overdue', doubling(10, 60)],
+  cancelled: ['overdue', [0, 10, 20, 40, 60]],
   /** Likely to end by itself, such as a rate limit. */
   passing: ['refused', [2, 5, 10, 20]],
   /** These two are `passing` for a request that has worked before. */
@@ -54,4 +54,6 @@ export interface Caller {
   readonly cluster: string;
   /** One of its requests was held back. @param end lets the next one through */
   readonly onHold?: (hold: Hold, end: () => void) => void;
+  /** The other request that held it back has ended. It can ask first now, or one that always hangs would keep the slot. */
+  readonly onFree?: () => void;
 }

@@ -59,7 +59,7 @@ test('a standby that redirects confirms no read, and is no fault of the write ch
   assert.equal((await checkOnce({ system, port, access: newToken(), write: WRITE })).outcome, 'failed');
 });
 
-test('a request that hangs stays open only at the active node, and a standby gets no second write', async (t) => {
+test('a request that hangs stays open only at the active node, and a standby gets no third write', async (t) => {
   let arrived = 0;
   const server = await serve(() => void (arrived += 1));
   t.after(() => server.stop());
@@ -93,11 +93,12 @@ test('a request that hangs stays open only at the active node, and a standby get
     assert.equal(isKept, isLeader);
   };
   for (const write of [null, WRITE]) for (const isLeader of [true, false]) await timeOut(isLeader, write);
+  await timeOut(false, WRITE);
   assert.equal(
     outcomeOf(await checkOnce({ system, port, access, write: WRITE }, systemClock, connector)),
     'failed: no answer in time',
   );
-  assert.equal(arrived, 4);
+  assert.equal(arrived, 5);
 });
 
 /** Runs a read at each of these times. @returns those at which it asked for a renewal */

@@ -315,7 +315,7 @@ try {
   await measureGrep();
   await measurePatterns();
   await measureNovelty();
-  const replicated = measureReplicatedLog(SEEDS);
+  const replicated = await measureReplicatedLog(SEEDS);
   const all = [...findings, ...replicated];
   const missed = all.filter(({ isReached }) => !isReached).map(({ subject }) => subject);
   const shortfall = missed.length === 0 ? '' : ` Missed: ${missed.join('; ')}.`;

@@ -5,5 +5,5 @@ import { play } from './world/run.ts';
 const seeds = Array.from({ length: Number(process.argv[2] ?? 200) }, (_, i) => i + 1);
 for (const isObserved of [true, false]) {
   console.log(isObserved ? 'With an observer' : '\nWithout');
-  console.log(reportOf(seeds.map((seed) => play(seed, { isObserved }))));
+  console.log(reportOf(await Array.fromAsync(seeds, (seed) => play(seed, { isObserved }))));
 }

@@ -6,7 +6,8 @@ const [wanted = 10_000, first = 1] = process.argv.slice(2).map(Number);
 const ROUNDS = 8;
 
 const questions: Stop[][] = [];
-for (let seed = first; questions.length < wanted; seed += 1) questions.push(...playStops(seed, ROUNDS));
+for (let seed = first; questions.length < wanted; seed += 1)
+  questions.push(...(await playStops(seed, ROUNDS)));
 const { allowed, wrong, leaderless, settled, refused } = judgeStops(questions.flat());
 for (const [kind, stops] of Object.entries({ wrong, leaderless, refused }))
   for (const { text } of stops) console.error(`${kind}: ${text}`);

@@ -45,6 +45,6 @@ if (values.seed === undefined) {
   console.log(reportOf(outcomes));
   process.exitCode = outcomes.every((outcome) => failuresOf(outcome).length === 0) ? 0 : 1;
 } else {
-  const outcome = play(Number(values.seed), { write: (line) => console.log(line) });
+  const outcome = await play(Number(values.seed), { write: (line) => console.log(line) });
   process.exitCode = failuresOf(outcome).length === 0 ? 0 : 1;
 }

@@ -72,6 +72,7 @@ const PROOFS: Readonly<
     isUnbuilt: true,
     isMarkdown: true,
   },
+  gate: { args: ['bench/gate.ts'], isUnbuilt: true },
   truth: { args: ['bench/truth.ts'], isUnbuilt: true },
   membership: { args: ['bench/membership.ts'], isUnbuilt: true },
   stops: { args: ['bench/stops.ts'], isUnbuilt: true },

@@ -16,10 +16,12 @@ const sum = (outcomes: readonly TruncationOutcome[], name: Count): number =>
 const seedsFrom = (first: number, count: number): number[] =>
   Array.from({ length: count }, (_, i) => first + i);
 
-const measurePredicted = (subject: string, seeds: number, unreported: readonly string[]) => {
-  const byFault = Object.entries(FAULTS).map(([name, fault], i) => ({
+const measurePredicted = async (subject: string, seeds: number, unreported: readonly string[]) => {
+  const byFault = await Array.fromAsync(Object.entries(FAULTS), async ([name, fault], i) => ({
     name,
-    outcomes: seedsFrom(1 + i * seeds, seeds).map((seed) => playTruncation(seed, fault, unreported)),
+    outcomes: await Array.fromAsync(seedsFrom(1 + i * seeds, seeds), (seed) =>
+      playTruncation(seed, fault, unreported),
+    ),
   }));
   const all = byFault.flatMap(({ outcomes }) => outcomes);
   const [predicted, truncations] = [sum(all, 'predicted'), sum(all, 'truncations')];
@@ -42,9 +44,9 @@ const measureFalse = (all: readonly TruncationOutcome[]): Finding => ({
   isReached: sum(all, 'falsePredictions') === 0,
 });
 
-const measureTwoLeaders = (seeds: number, without: readonly TruncationOutcome[]): Finding => {
-  const rounds = seedsFrom(1, seeds)
-    .flatMap((seed) => playTwoLeaders(seed) ?? [])
+const measureTwoLeaders = async (seeds: number, without: readonly TruncationOutcome[]): Promise<Finding> => {
+  const rounds = (await Array.fromAsync(seedsFrom(1, seeds), playTwoLeaders))
+    .filter((ms) => ms !== null)
     .map((ms) => ms / ROUND_MS);
   const inTime = rounds.filter((each) => each <= MAX_ROUNDS).length;
   const wrong = without.filter(({ isTwoReported }) => isTwoReported).length;
@@ -60,11 +62,11 @@ const measureTwoLeaders = (seeds: number, without: readonly TruncationOutcome[])
  * Measures what the monitor says about diverging logs and rival leaders.
  * @param seeds how many cases of each fault are simulated
  */
-export const measureReplicatedLog = (seeds: number): readonly Finding[] => {
-  const full = measurePredicted('truncations, if members report where terms start', seeds, []);
-  const sparse = measurePredicted('truncations, if they only report their last entry’s term', seeds, [
+export const measureReplicatedLog = async (seeds: number): Promise<readonly Finding[]> => {
+  const full = await measurePredicted('truncations, if members report where terms start', seeds, []);
+  const sparse = await measurePredicted('truncations, if they only report their last entry’s term', seeds, [
     'termStarts',
   ]);
   const all = [...full.all, ...sparse.all];
-  return [full.finding, sparse.finding, measureFalse(all), measureTwoLeaders(4 * seeds, all)];
+  return [full.finding, sparse.finding, measureFalse(all), await measureTwoLeaders(4 * seeds, all)];
 };

@@ -34,15 +34,16 @@ const startGroup = (random: Random) => {
     members
       .filter((member) => statusOf(world, member).state === 'leader')
       .toSorted((a, b) => Number(statusOf(world, b).term) - Number(statusOf(world, a).term));
-  const wait = (ms: Ms): void => world.agenda.runUntil(world.agenda.now + ms);
+  const wait = (ms: Ms): Promise<void> => world.agenda.runUntil(world.agenda.now + ms);
   return {
+    [Symbol.dispose]: () => world[Symbol.dispose](),
     world,
     members,
     leaders,
     wait,
     /** Waits until there is a leader. */
-    leader: (): Process => {
-      for (; ; wait(SAMPLE_MS)) {
+    leader: async (): Promise<Process> => {
+      for (; ; await wait(SAMPLE_MS)) {
         const [newest] = leaders();
         if (newest !== undefined) return newest;
       }
@@ -71,8 +72,8 @@ const startGroup = (random: Random) => {
 type Group = ReturnType<typeof startGroup>;
 
 /** Cuts off the leader, alone or with a minority, while it keeps accepting writes. */
-const strandLeader = (group: Group, random: Random, others = 0) => {
-  const leader = group.leader();
+const strandLeader = async (group: Group, random: Random, others = 0) => {
+  const leader = await group.leader();
   const followers = random.shuffled(group.members.filter((member) => member !== leader));
   const heal = group.cutOff([leader, ...followers.slice(0, others)]);
   for (let writes = 1 + random.below(30); writes > 0; writes -= 1) leader.write();
@@ -83,43 +84,43 @@ const minorityOf = ({ members }: Group): number => Math.floor(members.length / 2
 
 /** Faults after which members may have to discard entries. Each ends with all members running and connected. */
 export const FAULTS = {
-  'a leader is cut off for 5–9 s': (group, random) => {
-    const { heal } = strandLeader(group, random, random.below(minorityOf(group)));
-    group.wait(5000 + random.below(4000));
+  'a leader is cut off for 5–9 s': async (group, random) => {
+    const { heal } = await strandLeader(group, random, random.below(minorityOf(group)));
+    await group.wait(5000 + random.below(4000));
     heal();
   },
-  'two leaders in a row are cut off': (group, random) => {
-    const first = strandLeader(group, random);
-    group.wait(3000 + random.below(2000));
-    const second = strandLeader(group, random);
+  'two leaders in a row are cut off': async (group, random) => {
+    const first = await strandLeader(group, random);
+    await group.wait(3000 + random.below(2000));
+    const second = await strandLeader(group, random);
     for (const { heal } of [first, second]) {
-      group.wait(3000 + random.below(2000));
+      await group.wait(3000 + random.below(2000));
       heal();
     }
   },
-  'a leader is cut off for 1–3 s': (group, random) => {
-    const { heal } = strandLeader(group, random, random.below(minorityOf(group)));
-    group.wait(1000 + random.below(2000));
+  'a leader is cut off for 1–3 s': async (group, random) => {
+    const { heal } = await strandLeader(group, random, random.below(minorityOf(group)));
+    await group.wait(1000 + random.below(2000));
     heal();
   },
-  'a leader crashes and restarts': (group, random) => {
-    const { leader, heal } = strandLeader(group, random);
-    group.wait(random.below(1000));
+  'a leader crashes and restarts': async (group, random) => {
+    const { leader, heal } = await strandLeader(group, random);
+    await group.wait(random.below(1000));
     leader.end();
     heal();
-    group.wait(4000 + random.below(3000));
+    await group.wait(4000 + random.below(3000));
     leader.start();
   },
-  'a follower only falls behind': (group, random) => {
-    const leader = group.leader();
+  'a follower only falls behind': async (group, random) => {
+    const leader = await group.leader();
     const heal = group.cutOff([random.pick(group.members.filter((member) => member !== leader))]);
-    group.wait(2000);
+    await group.wait(2000);
     leader.end();
     leader.start();
-    group.wait(3000 + random.below(3000));
+    await group.wait(3000 + random.below(3000));
     heal();
   },
-} as const satisfies Record<string, (group: Group, random: Random) => void>;
+} as const satisfies Record<string, (group: Group, random: Random) => Promise<void>>;
 
 /** The terms of a member's entries from a time on. */
 interface Version {
@@ -208,13 +209,13 @@ const judgeMember = (versions: readonly Version[], predictions: readonly Predict
  * Simulates a fault, and compares what the monitor predicted with what members discarded.
  * @param unreported the fields that members leave out of their status
  */
-export const playTruncation = (
+export const playTruncation = async (
   seed: number,
-  fault: (group: Group, random: Random) => void,
+  fault: (group: Group, random: Random) => Promise<void>,
   unreported: readonly string[] = [],
-): TruncationOutcome => {
+): Promise<TruncationOutcome> => {
   const random = new Random(seed);
-  const group = startGroup(random);
+  using group = startGroup(random);
   const { world, members } = group;
   for (const member of members) member.unreported = unreported;
   if (random.chance(0.5))
@@ -225,11 +226,11 @@ export const playTruncation = (
   const shown = followPredictions(world);
   let isTwoReported = false;
   world.agenda.every(SAMPLE_MS, () => (isTwoReported ||= group.isTwoReported()));
-  group.wait(WARM_UP_MS + random.below(500));
-  fault(group, random);
-  group.wait(SETTLE_MS);
-  group.leader();
-  group.wait(1000);
+  await group.wait(WARM_UP_MS + random.below(500));
+  await fault(group, random);
+  await group.wait(SETTLE_MS);
+  await group.leader();
+  await group.wait(1000);
   const predictions = [...shown.values()];
   const judged = logs.map(({ node, versions }) =>
     judgeMember(
@@ -255,12 +256,12 @@ export const playTruncation = (
  * @returns how long two members led in the same term until the monitor reported both: infinite if it never did, and null
  * if their terms differed
  */
-export const playTwoLeaders = (seed: number): Ms | null => {
+export const playTwoLeaders = async (seed: number): Promise<Ms | null> => {
   const random = new Random(seed);
-  const group = startGroup(random);
+  using group = startGroup(random);
   const { world } = group;
-  group.wait(WARM_UP_MS + random.below(500));
-  const leader = group.leader();
+  await group.wait(WARM_UP_MS + random.below(500));
+  const leader = await group.leader();
   const strays = random
     .shuffled(group.members.filter((member) => member !== leader))
     .slice(0, 1 + random.below(minorityOf(group)));
@@ -273,7 +274,7 @@ export const playTwoLeaders = (seed: number): Ms | null => {
   });
   world.agenda.after(3000, group.cutOff([leader]));
   let since: Ms | null = null;
-  for (const end = world.agenda.now + 15_000; world.agenda.now < end; group.wait(SAMPLE_MS)) {
+  for (const end = world.agenda.now + 15_000; world.agenda.now < end; await group.wait(SAMPLE_MS)) {
     const terms = group.leaders().map((member) => statusOf(world, member).term);
     // It may have begun right after the previous sample.
     if (new Set(terms).size < terms.length) since ??= world.agenda.now - SAMPLE_MS;

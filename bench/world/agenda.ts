@@ -28,21 +28,12 @@ export class Agenda {
     this.after(ms, run);
   }
 
-  /** As `runUntil`, but promises and streams get their turn after each millisecond that has work. */
-  async settleUntil(end: Ms): Promise<void> {
+  /** Promises and streams go on after each millisecond that has work. */
+  async runUntil(end: Ms): Promise<void> {
     for (; this.now < end; this.now += 1)
       for (let works; (works = this.#slots.get(this.now)) !== undefined; await setImmediate()) {
         this.#slots.delete(this.now);
         for (const work of works) work();
       }
-  }
-
-  runUntil(end: Ms): void {
-    for (; this.now < end; this.now += 1) {
-      const works = this.#slots.get(this.now);
-      if (works === undefined) continue;
-      for (const work of works) work(); // it may schedule more for this millisecond
-      this.#slots.delete(this.now);
-    }
   }
 }

@@ -1,19 +1,10 @@
-import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
-import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
-import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import type { Agenda } from './agenda.ts';
 import type { Network } from './network.ts';
 import type { Process } from './process.ts';
-
-type Ended = Pick<ProbeAnswer, 'outcome' | 'error' | 'body' | 'status' | 'date' | 'accepted'>;
-
-const ended = (outcome: Exclude<ProbeAnswer['outcome'], 'ok'>): Ended => ({
-  outcome,
-  error: outcome,
-  body: null,
-  status: null,
-});
+import { httpResponse } from './socket.ts';
+import type { Peer } from './socket.ts';
 
 /** What a connection needs of a process. */
 export type Reachable = Pick<
@@ -26,94 +17,49 @@ export interface ConnectionOptions {
   readonly network: Network;
   /** Name of the probing monitor on the network. */
   readonly from: string;
-  readonly processAt: (address: string, port: number) => Reachable | undefined;
+  readonly processAt: (address: string) => Reachable | undefined;
   readonly isHostUp: (host: string) => boolean;
-  /** Runs a callback that reads one of the monitor's sockets. */
-  readonly read: (work: () => void) => void;
 }
 
+const FIRST_RESEND_MS: Ms = 200;
+
 /**
- * Probes over the simulated network, with the behavior of TCP. If a process ends while its host is up, its
+ * Connections over the simulated network, with the behavior of TCP. If a process ends while its host is up, its
  * connections are reset. A port without a listener refuses connections, and a frozen process accepts them but
  * doesn't respond. If a host is down or the network drops packets, there is only silence.
  */
 export const createConnections =
-  ({ agenda, network, from, processAt, isHostUp, read }: ConnectionOptions) =>
-  (target: ProbeTarget, { clock, onReset }: Pick<ProberOptions, 'clock' | 'onReset'>): Prober => {
-    const url = target.kind === 'http' ? new URL(target.url) : null;
-    const address = target.kind === 'http' ? (url?.hostname ?? '') : target.host;
-    const found = processAt(address, target.kind === 'http' ? Number(url?.port || 80) : target.port);
-    if (found === undefined) throw new Error(`nothing has the address ${address}`);
-    const process = found;
+  ({ agenda, network, from, processAt, isHostUp }: ConnectionOptions) =>
+  (address: string): Peer => {
+    const process = processAt(address);
+    if (process === undefined) throw new Error(`nothing has the address ${address}`);
     const { id, host } = process.seat;
-    /** The incarnation of the process that the open connection leads to. Null if no connection is open. */
-    let heldTo: number | null = null;
-    let flight: ((answer: Ended) => void) | null = null;
-
-    const back = (work: () => void): void => {
-      const ms = network.travelMs(id, from);
-      if (ms !== null) agenda.after(ms, () => read(work));
-    };
-    const onEnd = (): void => {
-      if (heldTo === null || !isHostUp(host)) return;
-      const lost = heldTo;
-      back(() => {
-        if (heldTo !== lost) return;
-        heldTo = null;
-        if (flight === null) onReset();
-        else flight(ended('reset'));
-      });
-    };
-    process.onEnd.add(onEnd);
-
-    const arrive = (land: (answer: Ended) => void): void => {
-      if (!isHostUp(host)) return;
-      const wasHeld = heldTo !== null && heldTo !== process.incarnation;
-      if (wasHeld || process.life === 'gone')
-        return back(() => land(ended(heldTo === null ? 'refused' : 'reset')));
-      heldTo = process.incarnation;
-      // The host accepts a connection regardless of what the process does.
-      if (url === null) return back(() => land({ outcome: 'ok', error: null, body: null, status: null }));
-      process.arrive(() => {
-        const said = process.answer(url.pathname);
-        const date = Math.floor(process.wall / 1000) * 1000;
-        const body = said === null ? null : Buffer.from(JSON.stringify(said));
-        back(() =>
-          land(
-            body === null
-              ? { ...ended('http-status'), status: 404, date }
-              : { outcome: 'ok', error: null, body, status: 200, date },
-          ),
-        );
-      });
+    let acceptedBy: number | null = null;
+    const carry = (direction: 'out' | 'back', arrive: () => void, resendMs = FIRST_RESEND_MS): void => {
+      if (direction === 'back' && !isHostUp(host)) return;
+      const ms = direction === 'out' ? network.travelMs(from, id) : network.travelMs(id, from);
+      if (ms !== null && isHostUp(host)) agenda.after(ms, arrive);
+      else agenda.after(resendMs, () => carry(direction, arrive, 2 * resendMs));
     };
     return {
-      probe: (fresh, done) => {
-        if (fresh) heldTo = null;
-        const sentAt = clock.wall();
-        const sentMono = clock.mono();
-        const land = (answer: Ended): void => {
-          if (flight !== land) return;
-          flight = null;
-          if (answer.outcome !== 'ok' && answer.outcome !== 'http-status') heldTo = null;
-          const monoAt = clock.mono();
-          const rttMs = answer.outcome === 'timeout' ? null : monoAt - sentMono;
-          done({ ...answer, sentAt, at: clock.wall(), monoAt, rttMs });
-        };
-        flight = land;
-        const ms = network.travelMs(from, id);
-        if (ms !== null) agenda.after(ms, () => flight === land && arrive(land));
-        return {
-          expire: () => {
-            const isReached = !network.isCut(from, id) && !network.isCut(id, from) && isHostUp(host);
-            land({ ...ended('timeout'), accepted: isReached });
-          },
-        };
+      carry,
+      accept: (socket) => {
+        if (process.life === 'gone') return false;
+        const reset = (): void => socket.reset();
+        acceptedBy = process.incarnation;
+        process.onEnd.add(reset);
+        socket.once('close', () => process.onEnd.delete(reset));
+        return true;
       },
-      close: () => {
-        process.onEnd.delete(onEnd);
-        flight = null;
-        heldTo = null;
+      receive: (socket, request) => {
+        const [, path = ''] = request.split(' ', 2);
+        if (acceptedBy !== process.incarnation || process.life === 'gone' || !path.startsWith('/'))
+          return socket.reset();
+        process.arrive(() => {
+          const said = process.answer(path);
+          const date = `date: ${new Date(process.wall).toUTCString()}\r\n`;
+          socket.respond(httpResponse(said === null ? 404 : 200, JSON.stringify(said), date));
+        });
       },
     };
   };

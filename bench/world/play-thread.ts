@@ -7,4 +7,4 @@ import { play } from './run.ts';
 /** Simulates one seed after another, taken from a counter that all threads share. */
 const { next, last } = z.object({ next: z.instanceof(Int32Array), last: z.int() }).parse(workerData);
 for (let seed = Atomics.add(next, 0, 1); seed <= last; seed = Atomics.add(next, 0, 1))
-  parentPort?.postMessage(play(seed));
+  parentPort?.postMessage(await play(seed));

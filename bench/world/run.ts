@@ -49,13 +49,13 @@ const createCauses = () => {
 };
 
 /** Simulates the world of a seed. The same seed gives the same world, faults and claims. */
-export const play = (
+export const play = async (
   seed: number,
   { endMs = END_MS, write, isObserved = false }: PlayOptions = {},
-): Outcome => {
+): Promise<Outcome> => {
   const random = new Random(seed);
   const scenario = drawScenario(random);
-  const world = new World(
+  using world = new World(
     scenario,
     new Random(random.below(2 ** 32)),
     EPOCH,
@@ -95,7 +95,7 @@ export const play = (
     transcribe();
   });
   for (const { id, host, group } of scenario.seats) say(`${id} on ${host}, ${group?.protocol ?? 'plain'}`);
-  agenda.runUntil(endMs);
+  await agenda.runUntil(endMs);
 
   const counts = { right: 0, unsure: 0, late: 0, false: 0 };
   for (const judge of judges)

@@ -4,15 +4,20 @@ import { Duplex } from 'node:stream';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
+import { owner } from './timers.ts';
+
 /** The other end of a connection, and the way there. */
 export interface Peer {
-  /** Carries a packet, in order, or loses it. */
+  /** Carries a packet, or loses it. */
   carry(direction: 'out' | 'back', arrive: () => void): void;
   /** @returns false if nothing listens */
   accept(socket: VirtualSocket): boolean;
   /** A whole request has arrived. */
   receive(socket: VirtualSocket, request: string): void;
 }
+
+export const httpResponse = (status: number, body: string, headers = ''): string =>
+  `HTTP/1.1 ${status} \r\n${headers}content-length: ${body.length}\r\n\r\n${body}`;
 
 const failure = (code: string): Error => Object.assign(new Error(`connect ${code}`), { code });
 
@@ -27,6 +32,7 @@ export class VirtualSocket extends Duplex {
   /** All its packets are dropped, as by a firewall that has lost its state. */
   isForgotten = false;
   #written = '';
+  readonly #run = owner.getStore();
   readonly #peer: Peer;
   readonly #onread: OnReadOpts | undefined;
 
@@ -81,9 +87,10 @@ export class VirtualSocket extends Duplex {
   readonly resetAndDestroy = (): this => this.destroy();
 
   #carry(direction: 'out' | 'back', arrive: () => void): void {
-    this.#peer.carry(direction, () => {
+    const take = (): void => {
       if (!this.isForgotten && !this.destroyed) arrive();
-    });
+    };
+    this.#peer.carry(direction, direction === 'out' ? take : () => this.#run?.(take));
   }
 }
 

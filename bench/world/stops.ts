@@ -35,15 +35,15 @@ export interface Stop extends Pick<ClusterAnswer, 'answer'> {
 }
 
 /** Breaks a world, asks whether a node, host or zone may stop, and stops it whatever the answer is. @returns one list per question */
-export const playStops = (seed: number, rounds: number): Stop[][] => {
+export const playStops = async (seed: number, rounds: number): Promise<Stop[][]> => {
   const random = new Random(seed);
   const scenario = drawLinkedScenario(random);
   const seats = addressedSeats(scenario);
-  const world = new World(scenario, new Random(random.below(2 ** 32)), Date.UTC(2026, 0, 1));
+  using world = new World(scenario, new Random(random.below(2 ** 32)), Date.UTC(2026, 0, 1));
   const { agenda } = world;
   const all = [...world.processes.values()];
   const monitor = random.pick(world.monitors);
-  const wait = (ms: Ms): void => agenda.runUntil(agenda.now + ms);
+  const wait = (ms: Ms): Promise<void> => agenda.runUntil(agenda.now + ms);
   const isRunning = ({ life }: Process): boolean => life === 'running';
   let faults: Fault[] = [];
   let [disturbedAt, lastFault] = [0, 'none'];
@@ -71,7 +71,7 @@ export const playStops = (seed: number, rounds: number): Stop[][] => {
     ...world.groups.filter(({ id }) => scenario.dependencies?.get(group.id)?.includes(id)).flatMap(chainOf),
   ];
   /** Waits for readings for as long as one request does. There are no answers while the monitor is frozen. */
-  const ask = (questions: readonly ReturnType<typeof draw>[]) => {
+  const ask = async (questions: readonly ReturnType<typeof draw>[]) => {
     const state = monitor.state();
     if (state === null) return [];
     const confirm = createConfirmation(state, monitor.reread);
@@ -87,7 +87,7 @@ export const playStops = (seed: number, rounds: number): Stop[][] => {
         answered.push({ question, judged: question.judge(found, settled, askedAt - disturbedAt) });
       }
       if (open.size === 0) return answered;
-      wait(STEP_MS);
+      await wait(STEP_MS);
     }
   };
 
@@ -133,13 +133,13 @@ export const playStops = (seed: number, rounds: number): Stop[][] => {
     return { selection, maintained, stops, judge };
   };
 
-  const round = (): Stop[][] => {
-    wait(1500 + random.below(2000));
+  const round = async (): Promise<Stop[][]> => {
+    await wait(1500 + random.below(2000));
     monitor.maintain([]);
     if (random.chance(0.7)) disturb();
-    wait(random.chance(0.4) ? SETTLED_MS : random.below(4000));
+    await wait(random.chance(0.4) ? SETTLED_MS : random.below(4000));
     const executed = draw();
-    const answered = ask([executed, ...Array.from({ length: QUESTIONS - 1 }, draw)]);
+    const answered = await ask([executed, ...Array.from({ length: QUESTIONS - 1 }, draw)]);
     const asked = answered.find(({ question }) => question === executed)?.judged;
     if (asked === undefined) return [];
     const stopped = all.filter((each) => executed.stops(each) && each.life !== 'gone');
@@ -148,10 +148,10 @@ export const playStops = (seed: number, rounds: number): Stop[][] => {
     for (const each of stopped) each.end();
     const led = new Set<Group>();
     const end = agenda.now + ELECTED_MS;
-    wait(1000);
+    await wait(1000);
     do {
       for (const group of world.groups) if (leaderOf(world, votersOf(group.members)) !== null) led.add(group);
-      wait(STEP_MS);
+      await wait(STEP_MS);
     } while (agenda.now < end && asked.some((each) => each.isSafe && !led.isSupersetOf(new Set(each.chain))));
     for (const each of stopped) each.start();
     return answered.map(({ judged }) =>
@@ -161,10 +161,8 @@ export const playStops = (seed: number, rounds: number): Stop[][] => {
       })),
     );
   };
-  wait(6000);
-  return Array.from({ length: rounds }, round)
-    .flat()
-    .filter((stops) => stops.length > 0);
+  await wait(6000);
+  return (await Array.fromAsync({ length: rounds }, round)).flat().filter((stops) => stops.length > 0);
 };
 
 /** Sorts the stops into those that the answers are judged by. */

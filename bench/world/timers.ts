@@ -1,7 +1,13 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import promises from 'node:timers/promises';
 
 import type { Agenda } from './agenda.ts';
+
+/** Runs work in the simulated process that has started a timer or opened a socket. That may be frozen or gone by now. */
+export const owner = new AsyncLocalStorage<(work: () => void) => void>({
+  defaultValue: (work: () => void) => work(),
+});
 
 /** What the product and its libraries use of a timer. */
 class Timer {
@@ -9,9 +15,10 @@ class Timer {
   readonly refresh: () => this;
 
   constructor(agenda: Agenda, ms: number, work: () => void) {
+    const run = owner.getStore();
     this.refresh = () => {
       const start = (this.#starts += 1);
-      agenda.after(ms, () => start === this.#starts && work());
+      agenda.after(ms, () => run?.(() => start === this.#starts && work()));
       return this;
     };
     this.refresh();

@@ -3,7 +3,6 @@ import type { Socket } from 'node:net';
 import { createPlannedProber } from '#lib/detection/service/planned-prober.ts';
 import type { Reread } from '#lib/maintenance/confirmation.ts';
 import type { Config } from '#lib/settings/config.ts';
-import { requestTo } from '#lib/consensus/readings/adapter.ts';
 import type { MemberIndexes } from '#lib/consensus/view/log/member-numbers.ts';
 import { createProbes } from '#lib/detection/service/probes.ts';
 import { createSeeds } from '#lib/detection/service/seeds.ts';
@@ -17,17 +16,23 @@ import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
-import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { createObservers } from '#lib/observers/service/observers.ts';
 import type { ObserversService } from '#lib/observers/service/observers.ts';
-import { createConnector } from '#lib/runtime/network/connector.ts';
-import type { createProber } from '#lib/systems/service/probers.ts';
 
 import type { Agenda } from './agenda.ts';
 import { virtualConnector } from './socket.ts';
 import type { Peer } from './socket.ts';
+import { owner } from './timers.ts';
+
+// The product loads these on first use, which takes real time.
+await Promise.all([
+  import('#lib/probes/network/grpc-session.ts'),
+  import('#lib/systems/etcd/network/client.ts'),
+  import('#lib/systems/generic/network/client.ts'),
+  import('#lib/systems/redis/network/client.ts'),
+]);
 
 export interface WatcherOptions {
   readonly name: string;
@@ -36,9 +41,8 @@ export interface WatcherOptions {
   /** Wall clock time at the start of the simulation. */
   readonly epoch: Ms;
   readonly random: () => number;
-  /** @param read runs a callback that reads one of the monitor's sockets, at once or when its process resumes */
-  readonly peerAt?: (address: string) => Peer;
-  readonly connect?: (read: (work: () => void) => void) => typeof createProber;
+  /** Is called for each new connection. */
+  readonly peerAt: (address: string) => Peer;
   /** The addresses of names. */
   readonly resolved?: ReadonlyMap<string, readonly string[]>;
   readonly onEvent?: (event: NewEvent) => void;
@@ -87,7 +91,7 @@ const FORGOTTEN_MS = 8000;
 const LOOP_COUNTS_PER_TICK = 2;
 
 export const createWatcher = (options: WatcherOptions): Watcher => {
-  const { name, config, agenda, epoch, random, connect, resolved = new Map() } = options;
+  const { name, config, agenda, epoch, random, peerAt, resolved = new Map() } = options;
   let jumpedMs = 0;
   let frozenSince: Ms | null = null;
   let held: (() => void)[] = [];
@@ -101,7 +105,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     /** Work of a frozen process waits. Work of an ended process is dropped. */
     const run = (work: () => void): void => {
       if (frozenSince !== null) held.push(() => run(work));
-      else if (boot === boots) work();
+      else if (boot === boots) owner.run(run, work);
     };
     const monitor = createMonitor({
       name,
@@ -123,12 +127,12 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
         else probes.soon(key, afterMs, fresh);
     };
     const sockets = new Set<Socket>();
-    const connector = options.peerAt ? virtualConnector(options.peerAt, sockets) : createConnector();
+    const connector = virtualConnector(peerAt, sockets);
     const probes = createProbes({
       clock,
       connector,
       random,
-      proberOf: connect?.(run) ?? createPlannedProber,
+      proberOf: createPlannedProber,
       afterReads: (work) => work(),
       sleep: () => undefined,
       paceOf: monitor.state.paceOf,
@@ -143,23 +147,6 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       connector,
       onFound: (cluster, found) => step({ kind: 'found', cluster, found }),
       onForeignMember: () => undefined,
-      ...(connect && {
-        requestTo: (address) => (endpoint, known) => {
-          const sent = requestTo({ scheme: 'http', address, access: OPEN_ACCESS }, endpoint, known);
-          if (sent === null) return null;
-          const prober = connect(run)(sent.target, { clock, connector, onReset: () => undefined });
-          return new Promise((resolve) => {
-            prober.probe(true, (answer) => {
-              prober.close();
-              resolve(answer);
-            });
-          });
-        },
-      }),
-      after: (ms, work) => {
-        agenda.after(ms, () => run(work));
-        return () => undefined; // only a restart cancels it, and `run` drops it then
-      },
     });
     const startup = createStartup({
       clock,
@@ -191,7 +178,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
         step({ kind: 'event', event, actor: null });
       agenda.after(TICK_MS, () => run(tick));
     };
-    seeds.sync(config);
+    owner.run(run, () => seeds.sync(config));
     startup.begin(lateMs === 0 ? past : null);
     if (lateMs > 0) agenda.after(lateMs, () => run(() => startup.begin(past)));
     agenda.after(TICK_MS, () => run(tick));

@@ -21,27 +21,27 @@ const smallSeeds = (count: number): number[] => {
   return seeds;
 };
 
-test('the monitor makes no plainly false claim, whatever fails', () => {
-  const failures = smallSeeds(WORLDS).flatMap((seed) => failuresOf(play(seed, { endMs: END_MS })));
-  assert.deepEqual(failures, []);
+test('the monitor makes no plainly false claim, whatever fails', async () => {
+  const outcomes = await Array.fromAsync(smallSeeds(WORLDS), (seed) => play(seed, { endMs: END_MS }));
+  assert.deepEqual(outcomes.flatMap(failuresOf), []);
 });
 
-test('the same seed gives the same world, faults and claims', () => {
-  const transcript = (): string[] => {
+test('the same seed gives the same world, faults and claims', async () => {
+  const transcript = async (): Promise<string[]> => {
     const lines: string[] = [];
-    play(7, { endMs: END_MS, write: (line) => lines.push(line) });
+    await play(7, { endMs: END_MS, write: (line) => lines.push(line) });
     return lines;
   };
-  assert.deepEqual(transcript(), transcript());
+  assert.deepEqual(await transcript(), await transcript());
 });
 
-test('an observer prevents false claims that the monitor alone can’t avoid', () => {
+test('an observer prevents false claims that the monitor alone can’t avoid', async () => {
   for (const seed of [3, 14]) {
-    assert.notDeepEqual(play(seed).falseClaims, []);
-    assert.deepEqual(play(seed, { isObserved: true }).falseClaims, []);
+    assert.notDeepEqual((await play(seed)).falseClaims, []);
+    assert.deepEqual((await play(seed, { isObserved: true })).falseClaims, []);
   }
-  const failures = smallSeeds(10).flatMap((seed) =>
-    failuresOf(play(seed, { endMs: END_MS, isObserved: true })),
+  const outcomes = await Array.fromAsync(smallSeeds(10), (seed) =>
+    play(seed, { endMs: END_MS, isObserved: true }),
   );
-  assert.deepEqual(failures, []);
+  assert.deepEqual(outcomes.flatMap(failuresOf), []);
 });

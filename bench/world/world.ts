@@ -6,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { addressedSeats } from './addresses.ts';
 import { Agenda } from './agenda.ts';
 import { createConnections } from './connection.ts';
+import { useVirtualTimers } from './timers.ts';
 import { createWatcher } from './watcher.ts';
 import type { Watcher } from './watcher.ts';
 import { Network } from './network.ts';
@@ -64,17 +65,19 @@ const configOf = (scenario: Scenario, observers: readonly string[]): Config => {
 };
 
 /** The ground truth: processes on hosts, the links between them, and the monitors. */
-export class World {
+export class World implements Disposable {
   readonly agenda = new Agenda();
   readonly network: Network;
   readonly processes: ReadonlyMap<string, Process>;
   readonly groups: readonly Group[];
   readonly monitors: readonly Watcher[];
   readonly hostsDown = new Set<string>();
+  readonly #running = new DisposableStack();
 
   /** @param observed gives each monitor an observer, and draws its troubles */
   constructor(scenario: Scenario, random: Random, epoch: Ms, observed?: Random) {
     const { agenda } = this;
+    this.#running.use(useVirtualTimers(agenda));
     const next = (): number => random.next();
     this.network = new Network(random);
     const { network } = this;
@@ -106,23 +109,23 @@ export class World {
     at.set(`${GATEWAY_ADDRESS}:80`, gateway);
     const config = configOf(scenario, observed === undefined ? [] : [OBSERVER]);
     const watcher = (name: string, own: Config): Watcher =>
-      createWatcher({
-        name,
-        config: own,
-        resolved,
-        agenda,
-        epoch,
-        random: next,
-        connect: (read) =>
-          createConnections({
+      this.#running.use(
+        createWatcher({
+          name,
+          config: own,
+          resolved,
+          agenda,
+          epoch,
+          random: next,
+          peerAt: createConnections({
             agenda,
             network,
             from: name,
-            read,
-            processAt: (address, port) => at.get(`${address}:${port}`),
+            processAt: (address) => at.get(address),
             isHostUp,
           }),
-      });
+        }),
+      );
     this.monitors = scenario.monitors.map((name) => watcher(name, config));
     if (observed === undefined) return;
     for (const monitor of this.monitors) {
@@ -138,5 +141,9 @@ export class World {
         nodes: [...processes.keys()],
       });
     }
+  }
+
+  [Symbol.dispose](): void {
+    this.#running.dispose();
   }
 }

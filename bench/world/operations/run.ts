@@ -1,5 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
-
 import { Random } from '#bench/random.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import type { NewEvent } from '#lib/model/event.ts';
@@ -9,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { Agenda } from '../agenda.ts';
 import { createConnections } from '../connection.ts';
 import { Network } from '../network.ts';
+import { useVirtualTimers } from '../timers.ts';
 import { createWatcher } from '../watcher.ts';
 import { OPERATIONS, STEP_MS } from './operations.ts';
 import { Site } from './site.ts';
@@ -81,15 +80,16 @@ export const operate = async (
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const say = (line: string): void => write?.(`${(agenda.now / 1000).toFixed(1).padStart(5)} s  ${line}`);
   const events: NewEvent[] = [];
-  const processAt = (host: string): Server | undefined => site.servers.find(({ seat }) => seat.host === host);
-  const monitor = createWatcher({
+  const processAt = (address: string): Server | undefined =>
+    site.servers.find(({ seat }) => `${seat.host}:2379` === address);
+  using _timers = useVirtualTimers(agenda);
+  using monitor = createWatcher({
     name: 'monitor',
     config: loaded.config,
     agenda,
     epoch: EPOCH,
     random: () => random.next(),
-    connect: (read) =>
-      createConnections({ agenda, network, from: 'monitor', read, processAt, isHostUp: () => true }),
+    peerAt: createConnections({ agenda, network, from: 'monitor', processAt, isHostUp: () => true }),
     onEvent: (event) => {
       events.push(event);
       say(`${event.title.code} ${JSON.stringify(event.title.params)}`);
@@ -108,8 +108,7 @@ export const operate = async (
   const wait = async (name: string, ms: Ms, steady: readonly string[] = []): Promise<void> => {
     say(`STEP of ${name}`);
     for (let waited = 0; waited < ms; waited += JUDGE_MS) {
-      agenda.runUntil(agenda.now + JUDGE_MS);
-      await setImmediate(); // seeds are contacted asynchronously
+      await agenda.runUntil(agenda.now + JUDGE_MS);
       const projection = monitor.projection();
       for (const [aspect, [said, truth]] of Object.entries(
         projection === null ? {} : claimsOf(site, projection),

@@ -74,7 +74,7 @@ export const FAULTS = {
   swallowed: ({ service, random }) => {
     const wanted = random.pick(allOf(service));
     const end = interfere(service.servers, ({ endpoint }) => (endpoint === wanted ? (end(), 'lost') : null));
-    return { text: `one request for ${wanted}`, waitMs: 0 };
+    return { text: `one request for ${wanted}`, waitMs: service.others.includes(wanted) ? 90_000 : 0 };
   },
   refused: ({ service, random }) => {
     const { system, members, vital, ofClients } = service;

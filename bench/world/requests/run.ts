@@ -15,11 +15,6 @@ import { Server } from './server.ts';
 import { drawServices } from './services.ts';
 import type { Service } from './services.ts';
 
-// The product loads these on first use, which takes real time.
-await Promise.all(
-  ['etcd', 'generic', 'redis'].map((system) => import(`#lib/systems/${system}/network/client.ts`)),
-);
-
 const EPOCH = Date.UTC(2026, 0, 1);
 const WARM_UP_MS: Ms = 10_000;
 /** Long enough for a false page that comes after its fault. */
@@ -57,7 +52,7 @@ export const playRequests = async (seed: number, write?: (line: string) => void)
     peerAt: (address) => servers.get(address) ?? gateway,
   });
   const say = (line: string): void => write?.(`${(agenda.now / 1000).toFixed(1).padStart(5)} s  ${line}`);
-  await agenda.settleUntil(WARM_UP_MS);
+  await agenda.runUntil(WARM_UP_MS);
   const usual = new Map(monitor.projection()?.clusters);
 
   const begun: (Episode & { readonly service: Service })[] = [];
@@ -86,7 +81,7 @@ export const playRequests = async (seed: number, write?: (line: string) => void)
     pages: alerts.firing().filter(({ subject }) => subject === '' || subject.startsWith(service.name)),
   });
   for (;;) {
-    await agenda.settleUntil(agenda.now + Alerts.intervalMs);
+    await agenda.runUntil(agenda.now + Alerts.intervalMs);
     alerts.write(monitor.written());
     alerts.evaluate(EPOCH + agenda.now);
     const moments = services.map(momentOf);

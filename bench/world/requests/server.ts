@@ -1,6 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Agenda } from '../agenda.ts';
+import { httpResponse } from '../socket.ts';
 import type { Peer, VirtualSocket } from '../socket.ts';
 
 export interface Request {
@@ -17,9 +18,6 @@ export interface Request {
 export type Interference = (request: Request) => number | 'lost' | 'hangs' | null;
 
 const LATENCY_MS: Ms = 1;
-
-const asHttp = (status: number, body: string): string =>
-  `HTTP/1.1 ${status} \r\ncontent-length: ${body.length}\r\n\r\n${body}`;
 
 /** A process that speaks HTTP or Redis's protocol. It goes on with a request even if its client has left. */
 export class Server implements Peer {
@@ -85,12 +83,12 @@ export class Server implements Peer {
       if (fate === 401 && hasLogin) this.failedLogins += 1;
       if (fate === 'hangs') this.hanging.set(request, interfere);
       else if (fate === 'lost') socket.isForgotten = true;
-      else if (isHttp) socket.respond(asHttp(fate, ''));
+      else if (isHttp) socket.respond(httpResponse(fate, ''));
       else socket.respond(fate === 401 ? '-WRONGPASS no\r\n-NOAUTH no\r\n' : '+OK\r\n-MISCONF no disk\r\n');
       return false;
     }
     const body = this.#answer(endpoint);
-    socket.respond(isHttp ? asHttp(body === null ? 404 : 200, body ?? '') : `+OK\r\n${body}`);
+    socket.respond(isHttp ? httpResponse(body === null ? 404 : 200, body ?? '') : `+OK\r\n${body}`);
     return body !== null;
   }
 }

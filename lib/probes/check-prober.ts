@@ -95,6 +95,8 @@ export class CheckProber implements Prober {
   /** When the latest request with a response was sent, and how long it took. */
   #answeredAt: Ms = -Infinity;
   #lastRttMs: Ms = 0;
+  /** How many requests have been overdue since then. */
+  #unanswered = 0;
   /** When its host last accepted no connection. Requests from before may never have arrived. */
   #lostAt: Ms = -Infinity;
   #isOk = false;
@@ -169,6 +171,9 @@ export class CheckProber implements Prober {
       this.#queue?.explain(CHECK, blocker, this.#options.caller);
       return false;
     }
+    // After so many, it isn't the fault of a connection, and one request at a time shows the recovery.
+    if (this.#unanswered >= MAX_OPEN && this.#overdue.some((request) => this.#mayBeWorkedOn(request)))
+      return false;
     if (this.#overdue.length + Number(this.#previous?.isAsked === true) < MAX_OPEN) return true;
     // The older ones may still be answered before their deadline.
     const spare = this.#overdue.findLast((request) => !this.#mayBeWorkedOn(request));
@@ -190,6 +195,7 @@ export class CheckProber implements Prober {
 
   #setAside(request: Request): void {
     request.done = null;
+    this.#unanswered += 1;
     this.#current = null;
     this.#overdue = [...this.#overdue, request];
   }
@@ -221,6 +227,7 @@ export class CheckProber implements Prober {
     this.#answeredAt = request.sentAt;
     this.#queue?.end(request, true);
     this.#queue = null;
+    this.#unanswered = 0;
     this.#lastRttMs = answer.rttMs ?? 0;
     this.#isOk = answer.outcome === 'ok';
     this.#isPreviousWorking = false;

@@ -57,7 +57,8 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
       const standing = attempts.standing(request, clock.mono(), options.caller);
       if (standing === null) {
         closeStandIn();
-        return prober.probe(fresh, (answer) => {
+        // The connection may have been lost during the wait, and there is only this one try.
+        return prober.probe(fresh || refused !== null, (answer) => {
           note(answer);
           done(answer);
         });

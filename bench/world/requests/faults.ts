@@ -12,6 +12,8 @@ export interface Fault {
   readonly heal?: () => void;
   /** The longest wait that it may leave behind, as the manual states it. */
   readonly waitMs: Ms;
+  /** The same together with one of these other faults. */
+  readonly longerWait?: { readonly with: readonly string[]; readonly ms: Ms };
   /** Critical alerts that are no false pages, by rule and subject. Absent: all are false. */
   readonly excuses?: RegExp;
   /** Clients suffer, so somebody must be paged. */
@@ -91,6 +93,8 @@ export const FAULTS = {
       text: `${status} for ${endpoints.join(' ')} at ${names(servers)}`,
       heal: interfere(servers, ({ endpoint }) => (endpoints.includes(endpoint) ? status : null)),
       waitMs: 30_000,
+      // A monitor that starts meanwhile can't know that the endpoint was ever there.
+      ...(status === 404 && { longerWait: { with: ['restart'], ms: 300_000 } }),
       hides: true,
       ...((looksReal || blinds) && { excuses: looksReal ? ANY : /^ClusterUnknown/ }),
     };
@@ -103,6 +107,8 @@ export const FAULTS = {
       heal: () => void (end(), isReloaded && monitor.reload()),
       // The wait doubles, and a request may have to let another go first.
       waitMs: isReloaded ? 0 : 4 * lastsMs,
+      // A login without an answer may have failed, so it uses up the one try that a reload grants.
+      longerWait: { with: ['swallowed', 'frozen', 'clients hang', 'endpoint hangs'], ms: 4 * lastsMs },
       hides: true,
       excuses: service.system === 'check' ? ANY : /^ClusterUnknown/,
     };

@@ -27,27 +27,23 @@ export interface Moment {
 // These limits repeat the manual. They aren't imported, so that a change of the product's own shows.
 const MAX_OPEN = 6;
 /** A server with so few threads still has one for its clients, after the longest fault. */
-const THREADS = 12;
+const THREADS = { member: 12, check: 15 };
 const MAX_FAILED_LOGINS = 20;
 const PAGED_MS: Ms = 40_000;
 /** A gap of a minute is a warning. The rarest endpoint is read every 30 s, so its failures begin and show that much later. */
 const WARNED_MS: Ms = 130_000;
 /** After a wait: the rarest endpoint's interval and a second try, or the time for which an alert keeps firing. */
 const SETTLED_MS: Ms = 40_000;
-/** A monitor that starts during a 404 can't know that the endpoint was ever there. */
-const ABSENT_MS: Ms = 300_000;
 
 const hasRestarted = (episodes: readonly Episode[]): boolean =>
   episodes.some(({ kind }) => kind === 'restart');
 
-/** When all must be as usual again. Waits can follow each other, as when a repeated request is lost. */
-export const recoveredAt = (episodes: readonly Episode[]): Ms =>
-  Math.max(
-    0,
-    ...episodes.map(
-      ({ to, waitMs, text }) => to + (hasRestarted(episodes) && text.startsWith('404') ? ABSENT_MS : waitMs),
-    ),
-  ) + SETTLED_MS;
+const waitAfter = ({ waitMs, longerWait }: Episode, all: readonly Episode[]): Ms =>
+  longerWait !== undefined && all.some(({ kind }) => longerWait.with.includes(kind)) ? longerWait.ms : waitMs;
+
+/** When the last wait that some faults leave behind must be over. */
+const waitsEndAt = (some: readonly Episode[], all = some): Ms =>
+  Math.max(0, ...some.map((each) => each.to + waitAfter(each, all)));
 
 const kindsOf = (status: ClusterStatus | undefined): string =>
   [status?.level, ...(status?.findings ?? []).map(({ kind }) => kind)].join(' ');
@@ -81,7 +77,8 @@ export const PROPERTIES: Readonly<Record<string, (moment: Moment) => string | nu
     for (const { name, hanging, failedLogins } of service.servers) {
       const open = [...hanging.keys()].filter(({ socket }) => !socket.destroyed).length;
       if (open > MAX_OPEN) return `${open} requests are open at ${name}`;
-      if (hanging.size >= rounds * THREADS) return `${hanging.size} threads of ${name} are taken`;
+      if (hanging.size >= rounds * THREADS[service.system === 'check' ? 'check' : 'member'])
+        return `${hanging.size} threads of ${name} are taken`;
       if (failedLogins > rounds * MAX_FAILED_LOGINS) return `${failedLogins} logins have failed at ${name}`;
     }
     return null;
@@ -92,7 +89,10 @@ export const PROPERTIES: Readonly<Record<string, (moment: Moment) => string | nu
       .find((page) => !episodes.some(({ excuses }) => excuses?.test(page))) ?? null,
   'no false calm': (moment) => {
     const { now, episodes, pages, service, status } = moment;
-    const visibleAt = recoveredAt(episodes.filter(({ hides }) => hides)) - SETTLED_MS;
+    const visibleAt = waitsEndAt(
+      episodes.filter(({ hides }) => hides),
+      episodes,
+    );
     const outage = episodes.find(
       ({ isOutage, from, to }) => isOutage && now < to && now >= Math.max(from, visibleAt) + PAGED_MS,
     );
@@ -101,5 +101,5 @@ export const PROPERTIES: Readonly<Record<string, (moment: Moment) => string | nu
     const [unread] = isLasting && !hasRestarted(episodes) ? unservedSince(service, now - WARNED_MS) : [];
     return unread !== undefined && isAsUsual(moment) ? `no warning that ${unread} isn’t read` : null;
   },
-  recovery: (moment) => (moment.now < recoveredAt(moment.episodes) ? null : unrecovered(moment)),
+  recovery: (moment) => (moment.now < waitsEndAt(moment.episodes) + SETTLED_MS ? null : unrecovered(moment)),
 };

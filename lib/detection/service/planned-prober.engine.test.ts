@@ -137,8 +137,8 @@ test('a server that answers nothing has three requests at most, even past their 
   );
   assert.equal(world.ports.length, 3);
 
-  world.waiting[0]?.end('ok');
-  await eventually('the late answer has freed its place', async () => (await probe()).outcome === 'ok');
+  world.waiting[2]?.end('ok');
+  await eventually('the late answer has ended the wait', async () => (await probe()).outcome === 'ok');
   assert.deepEqual(
     late.map(({ outcome }) => outcome),
     ['timeout', 'timeout', 'timeout'],

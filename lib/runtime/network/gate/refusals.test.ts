@@ -164,3 +164,9 @@ test('a check waits long only after a refused password', () => {
     ['login', 'passing', 'passing'],
   );
 });
+
+test('requests that are refused together don’t lengthen the first wait', () => {
+  const attempts = new Gate().attempts('a:1', null);
+  for (const request of 'abcdef') attempts.refused(request, { kind: 'login', error: 'no' }, 0);
+  assert.equal(attempts.standing('a', 2000), null);
+});

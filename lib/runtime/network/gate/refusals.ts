@@ -82,7 +82,9 @@ export class Refusals {
     const isFirst = this.#refused.values().every((other) => other.run !== run);
     const isNewFault = wasException === true || (wasException === false && isFirst);
     this.#accepted.delete(request);
-    run.waits = isNewFault && (kind === 'login' || kind === 'permission') ? -GLITCH.refusals : run.waits + 1;
+    if (isNewFault && (kind === 'login' || kind === 'permission')) run.waits = -GLITCH.refusals;
+    // A request that joins the others hasn't waited yet.
+    else if (isFirst || before?.run === run) run.waits += 1;
     run.lastAt = at;
     this.#refused.delete(request);
     this.#refused.set(request, { refusal: { ...given, kind }, run });

@@ -13,6 +13,8 @@ const SEEDS = {
   'a rate limit refuses the write check': 156,
   'a service never ends the requests of its outage': 109,
   'a password is changed and restored': 74,
+  'a reload comes while the leader is unknown': 197,
+  'a service hangs for over a minute': 456,
   'a member stays frozen for minutes': 79,
   'an endpoint hangs for minutes': 18,
 };

@@ -79,7 +79,7 @@ export const createClusterEvaluator = (
 
   /** @returns whether the group has a new leader that its probes follow */
   const evaluate = (group: Group, at: Instant): boolean => {
-    const members = group.status()?.members;
+    const { members, leader } = group.status() ?? {};
     const liveness = (node: NodeId): NodeLiveness => {
       const entry = registry.nodes.get(node);
       const isMaintained = entry?.decision.flags.includes('maintenance') === true;
@@ -141,7 +141,9 @@ export const createClusterEvaluator = (
     if (group.plan.system === 'heartbeats' && group.status()?.members === members) return false;
     registry.refreshMemberships(group);
     derivedMetrics.writeGroup(group);
-    return followsLeader(group.plan) && drafts.some((draft) => draft.kind === 'leader.elected');
+    // A plan may have been made while the same leader was unknown.
+    const isBack = leader?.node === null && group.status()?.leader?.node != null;
+    return followsLeader(group.plan) && (isBack || drafts.some((draft) => draft.kind === 'leader.elected'));
   };
 
   /** Whether an observer has changed the state of a node since we lost our network. */

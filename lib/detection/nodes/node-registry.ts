@@ -8,6 +8,7 @@ import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant } from '#lib/model/time.ts';
 
+import { probeKey } from '../plan-endpoints.ts';
 import type { DerivedMetrics } from '../series/derived-metrics.ts';
 import type { DetectionConfig } from '../monitor-config.ts';
 import { Deferral } from './deferral.ts';
@@ -210,10 +211,17 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
         if (stored === undefined && samePlan(before?.plan, cluster)) continue;
         // Seeds weren't members, so nobody has joined or left.
         const status = isResolved(before, plan) ? undefined : output.projection().clusters.get(id);
-        groups.set(
-          id,
-          createGroup(cluster, status ?? null, at.mono, stored === undefined ? before : null, stored),
+        const group = createGroup(
+          cluster,
+          status ?? null,
+          at.mono,
+          stored === undefined ? before : null,
+          stored,
         );
+        groups.set(id, group);
+        // A new group has no readings, and lists of members are rarely due.
+        for (const endpoint of before === undefined || status === undefined ? [] : group.endpoints.lists)
+          for (const { node } of cluster.members) output.request(probeKey(id, node, endpoint), 1);
       }
       recalled = null;
       const groupsOf = Map.groupBy(

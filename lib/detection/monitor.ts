@@ -232,7 +232,7 @@ export const createMonitor = ({
 
   const reset = (spec: ProbeSpec | undefined, at: Instant): void => {
     // Servers close the connections that we use rarely.
-    if (spec?.reads != null && (spec.turn?.kind === 'status' || spec.turn?.kind === 'heartbeat'))
+    if (spec?.reads != null && (spec.queue?.slot === 'status' || spec.queue?.slot === 'heartbeat'))
       memberReports.hurry(spec, at.mono);
     nodeEvaluator.reset(spec?.node ?? null);
   };

@@ -1,11 +1,11 @@
 import { requestTo, statementEndpoint } from '#lib/consensus/readings/adapter.ts';
 import type { Adapter, Endpoint } from '#lib/consensus/readings/adapter.ts';
-import { calmIntervalOf, turnOf } from '#lib/consensus/readings/endpoints.ts';
+import { calmIntervalOf, queueFor } from '#lib/consensus/readings/endpoints.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { MEMBER_RECONNECT_MS } from '#lib/model/targets/certificate.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
-import type { ProbeSpec, RequestKind } from '#lib/model/targets/probe.ts';
+import type { ProbeSpec, EndpointSlot } from '#lib/model/targets/probe.ts';
 import { accessFor } from '#lib/model/targets/withheld-credentials.ts';
 
 import type { ClusterConfig } from './monitor-config.ts';
@@ -23,7 +23,7 @@ const isReplaceable = ({ endpoints }: Adapter, name: string): boolean =>
 const isStatement = (adapter: Adapter, name: string, { insteadOf = name }: Endpoint): boolean =>
   insteadOf === statementEndpoint(adapter);
 
-const kindOf = (adapter: Adapter, name: string, endpoint: Endpoint): RequestKind => {
+const slotOf = (adapter: Adapter, name: string, endpoint: Endpoint): EndpointSlot => {
   if (name === adapter.liveness) return 'heartbeat';
   return isStatement(adapter, name, endpoint) ? 'status' : 'other';
 };
@@ -71,7 +71,7 @@ export const probesOf = (
         job: cluster.name,
         intervalMs: request.intervalMs,
         timeoutMs: request.timeoutMs,
-        turn: turnOf({ scheme: cluster.scheme, address }, kindOf(adapter, endpoint, request)),
+        queue: queueFor({ scheme: cluster.scheme, address }, slotOf(adapter, endpoint, request)),
         ...(request.calmMs === undefined ? {} : { calmMs: request.calmMs }),
         ...(request.isShared === undefined ? {} : { isShared: true }),
         ...(isHeartbeatToo(adapter, endpoint, request) ? { isHeartbeatToo: true } : {}),

@@ -20,7 +20,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
   /** Keys of probes whose endpoint doesn't exist on the member, so that another may be read in its place. */
   const without = new Set<string>();
   /** Keys of TCP checks whose server holds each connection against us. */
-  const counted = new Set<string>();
+  let counted = new Set<string>();
   const fallbacks = createFallbacks();
   const retirements = createRetirements();
   let isStale = false;
@@ -79,7 +79,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
       if (config === null || (!isStale && at < staleAt)) return null;
       staleAt = Infinity;
       isStale = false;
-      return planOf(retirements.removedFrom(config), {
+      const plan = planOf(retirements.removedFrom(config), {
         discovered,
         pushed: pushes.nodes(),
         without,
@@ -92,6 +92,11 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
         departed: (cluster) => groups.get(cluster)?.memory.departures.departed() ?? new Set(),
         known: (cluster, node) => groups.get(cluster)?.known(node) ?? {},
       });
+      if (counted.size > 0)
+        counted = counted.intersection(
+          new Set([...plan.probes, ...(plan.relayed ?? [])].map(({ key }) => key)),
+        );
+      return plan;
     },
   };
 };

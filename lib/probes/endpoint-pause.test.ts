@@ -10,7 +10,7 @@ import { serveTcp } from './testdata/greeting-servers.ts';
 
 test('a response that is too large is asked for ever more rarely, and its error stands in between', async (t) => {
   let body = Buffer.alloc(5_000_000);
-  const { port, address, seen } = await serveTcp(t, (socket) =>
+  const { address, seen } = await serveTcp(t, (socket) =>
     socket.once('data', () =>
       socket.write(`HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n`, () => socket.end(body)),
     ),
@@ -19,7 +19,7 @@ test('a response that is too large is asked for ever more rarely, and its error 
   const url = `http://${address}/metrics`;
   const prober = createQueuedProber(
     { kind: 'http', url, status: [], body: null, access: OPEN_ACCESS },
-    { url, timeoutMs: 60_000, turn: { host: '127.0.0.1', port, kind: 'status' } },
+    { url, timeoutMs: 60_000, queue: { address, slot: 'status' } },
     {
       clock: { wall: () => now, mono: () => now },
       connector: createConnector(),

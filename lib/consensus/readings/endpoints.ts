@@ -1,18 +1,17 @@
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
-import type { ProbeSpec, RequestKind } from '#lib/model/targets/probe.ts';
+import type { EndpointSlot, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { statementEndpoint } from './adapter.ts';
 import type { Adapter, Endpoint, MemberAccess } from './adapter.ts';
 
-/** A request takes turns with the others to the same member, whichever of its ports they go to. */
-export const turnOf = (
+/** A member has one queue, whichever of its ports a request goes to. */
+export const queueFor = (
   { scheme, address }: Pick<MemberAccess, 'scheme' | 'address'>,
-  kind: RequestKind,
-): NonNullable<ProbeSpec['turn']> => ({
-  host: hostOf(address),
-  port: portOf(address, scheme === 'https' ? 443 : 80),
-  kind,
+  slot: EndpointSlot,
+): NonNullable<ProbeSpec['queue']> => ({
+  address: `${hostOf(address)}:${portOf(address, scheme === 'https' ? 443 : 80)}`,
+  slot,
 });
 
 /** The longest time between two requests to an endpoint that works. */

@@ -158,7 +158,7 @@ export const createMemberReports = (
         if (read(group, entry, spec, answer)) onOtherNeeds();
       }
       if (spec.endpoint === 'liveness') {
-        const before = spec.turn === undefined ? null : entry.runtime.last();
+        const before = spec.queue === undefined ? null : entry.runtime.last();
         if (hasTurned(before, answer) || isLate(before, answer)) hurry(spec, answer.monoAt);
         if (answer.outcome !== 'ok') held.failed(entry, answer);
         return;

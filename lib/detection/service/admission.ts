@@ -55,10 +55,11 @@ export const createAdmission = () => {
     },
     /** Whether a probe may be sent now. Otherwise, a later turn returns it. */
     admits: (entry: Running, isExtra: boolean, isFresh: boolean): boolean => {
-      const { turn, endpoint } = entry.spec;
+      const { spec } = entry;
       const isProbablyDead = entry.isClosed && turnedAt - reconnectedAt > RECONNECTED_MS;
       const isCostly =
-        endpoint === CLIENT_ENDPOINT || (turn !== undefined && (isExtra || isFresh || isProbablyDead));
+        spec.endpoint === CLIENT_ENDPOINT ||
+        (spec.queue !== undefined && (isExtra || isFresh || isProbablyDead));
       if (isCostly && costly >= share * MAX_COSTLY) {
         entry.freshNext ||= isFresh;
         const queue = queueOf(entry, isFresh);

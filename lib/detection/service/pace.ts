@@ -13,22 +13,22 @@ export const OWN_HEARTBEAT_MS: Ms = 5000;
 /** Connects the endpoints that can save each other a request. */
 export const link = (entries: readonly Running[]): void => {
   const jobs = [...Map.groupBy(entries, ({ spec }) => spec.job).values()];
-  for (const [slot, ofJob] of jobs.entries()) {
+  for (const [offset, ofJob] of jobs.entries()) {
     const heartbeats = new Map(
       ofJob.flatMap((each) => (each.spec.endpoint === 'liveness' ? [[each.spec.node, each]] : [])),
     );
     const places = new Map(heartbeats.keys().map((node, i) => [node, i]));
     for (const entry of ofJob) {
-      const { node, turn } = entry.spec;
+      const { node, queue } = entry.spec;
       // Statuses are compared with each other. Of anything else, some member should tell us soon.
-      entry.slot =
-        slot + (turn?.kind === 'status' || turn?.kind === 'heartbeat' ? 0 : (places.get(node) ?? 0));
+      entry.offset =
+        offset + (queue?.slot === 'status' || queue?.slot === 'heartbeat' ? 0 : (places.get(node) ?? 0));
       entry.liveness = entry.spec.endpoint === 'liveness' ? undefined : heartbeats.get(entry.spec.node);
     }
   }
   const shared = entries.filter(({ spec }) => spec.isShared === true);
   for (const alike of Map.groupBy(shared, ({ spec }) => `${spec.job}/${spec.endpoint}`).values()) {
-    const sharing = { entries: alike, turns: alike[0]?.sharing?.turns ?? 0 };
+    const sharing = { entries: alike, rotations: alike[0]?.sharing?.rotations ?? 0 };
     for (const entry of alike) entry.sharing = sharing;
   }
 };
@@ -50,14 +50,14 @@ const isDue = (entry: Running, pace: Pace, now: Ms): boolean => {
   const { intervalMs } = entry.spec;
   const ticks = intervalOf(entry, pace, now) / intervalMs;
   // Clusters choose different ticks, or a fleet would get all its rare requests at once.
-  if (ticks > 1 && (Math.floor(now / intervalMs) + entry.slot) % ticks === 0) return true;
+  if (ticks > 1 && (Math.floor(now / intervalMs) + entry.offset) % ticks === 0) return true;
   if (ticks === 1 && entry.sharing === null) return true;
   return now - entry.scheduledAt >= (ticks - 0.5) * intervalMs;
 };
 
 /**
  * Decides what to probe at a tick of a member's endpoint. Times are monotonic.
- * @returns the endpoint itself, the same one of the member whose turn it is, or null
+ * @returns the endpoint itself, the same one of the next member, or null
  */
 export const dueAt = (entry: Running, pace: Pace, now: Ms): Running | null => {
   if (!isDue(entry, pace, now)) return null;
@@ -67,7 +67,7 @@ export const dueAt = (entry: Running, pace: Pace, now: Ms): Running | null => {
   if (sharing === null || pace !== 'healthy' || isFirst || !works(entry)) return entry;
   const working = sharing.entries.filter(works);
   for (const each of working) each.scheduledAt = now;
-  const asked = working[(sharing.turns += 1) % working.length] ?? entry;
+  const asked = working[(sharing.rotations += 1) % working.length] ?? entry;
   asked.isForAll = true;
   return asked;
 };

@@ -17,7 +17,7 @@ import { socketOf } from '#lib/systems/service/socket-of.ts';
 export interface PlannedProberOptions extends ProberOptions {
   readonly spec: Pick<
     ProbeSpec,
-    'key' | 'reads' | 'endpoint' | 'url' | 'deadlineMs' | 'turn' | 'intervalMs' | 'timeoutMs'
+    'key' | 'reads' | 'endpoint' | 'url' | 'deadlineMs' | 'queue' | 'intervalMs' | 'timeoutMs'
   >;
   /** Its position in the plan, which spreads new connections evenly over time. */
   readonly index: number;
@@ -74,18 +74,18 @@ const createUnguarded = (target: ProbeTarget, options: PlannedProberOptions): Pr
           : (RENEW_MS * ((index % PHASES) + 0.5)) / PHASES,
       onLate,
     });
-  const { turn } = spec;
+  const { queue } = spec;
   // An endpoint that isn't read is only asked to find out when it is back.
-  const isVital = turn?.kind === 'status' || spec.reads === null;
+  const isVital = queue?.slot === 'status' || spec.reads === null;
   const prober =
-    turn === undefined
+    queue === undefined
       ? createProber(target, options)
-      : createQueuedProber(target, { ...spec, turn }, { ...options, isVital });
+      : createQueuedProber(target, { ...spec, queue }, { ...options, isVital });
   const confirmation = spec.endpoint === 'liveness' ? confirmationOf(target, options, onLate) : null;
   if (confirmation === null) return prober;
   return withConfirmation(prober, confirmation, () => {
     // Its overdue requests may never have arrived, and TCP would resend them only long after the network is back.
-    if (turn !== undefined) connector.gate.queue(`${turn.host}:${turn.port}`, clock, caller).release();
+    if (queue !== undefined) connector.gate.queue(queue.address, clock, caller).release();
   });
 };
 

@@ -141,7 +141,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
       const { intervalMs = 0, timeoutMs = 0 } = alike[0] ?? {};
       const nextAt = clock.mono() + offset * Math.min(intervalMs, SPREAD_MS);
       const onTick = new Timer(() => tick(cohort));
-      const isPaced = alike.some(({ turn, calmMs }) => (turn ?? calmMs) !== undefined);
+      const isPaced = alike.some(({ queue, calmMs }) => (queue ?? calmMs) !== undefined);
       const cohort: Cohort = {
         onTick,
         intervalMs,

@@ -33,11 +33,11 @@ export interface Running {
   /** For an endpoint of a member: the last tick at which it was probed, or another member was for it. */
   scheduledAt: Ms;
   /** Decides at which of its ticks it is probed while its cluster is calm. */
-  slot: number;
+  offset: number;
   /** For a liveness probe: when the member's status last stood in for it. Minus infinity: it doesn't now. */
   stoodInAt: Ms;
   /** The same endpoint of all members, if one can respond for all. */
-  sharing: { readonly entries: readonly Running[]; turns: number } | null;
+  sharing: { readonly entries: readonly Running[]; rotations: number } | null;
   /** Whether its next response is for all of these. */
   isForAll: boolean;
 }
@@ -59,7 +59,7 @@ export const runningOf = (spec: ProbeSpec): Running => ({
   resetsIgnoredUntil: 0,
   isClosed: false,
   scheduledAt: -Infinity,
-  slot: 0,
+  offset: 0,
   stoodInAt: -Infinity,
   sharing: null,
   isForAll: false,

@@ -1,6 +1,6 @@
 import { requestTo } from '#lib/consensus/readings/adapter.ts';
 import type { MemberAccess } from '#lib/consensus/readings/adapter.ts';
-import { turnOf } from '#lib/consensus/readings/endpoints.ts';
+import { queueFor } from '#lib/consensus/readings/endpoints.ts';
 import { unasked } from '#lib/model/targets/withheld-credentials.ts';
 import type { Clock } from '#lib/model/time.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
@@ -37,7 +37,7 @@ const requestOnce =
     if (wrongPort !== null)
       return Promise.resolve(repeatedFailure(clock, `${host}:${port}: ${wrongPort}`, null));
     if (sharing === null) return probeOnce(target, timeoutMs, { clock, connector });
-    const turn = turnOf(member, 'other');
+    const queue = queueFor(member, 'other');
     // A server may wait forever for the rest of a request in another protocol. MySQL has greeted, and may delay its refusal.
     const isUnderstood =
       'path' in endpoint || ('protocol' in endpoint && ['any', 'mysql'].includes(endpoint.protocol));
@@ -45,7 +45,7 @@ const requestOnce =
     return probeOnce(target, timeoutMs, { clock, connector }, (_target, options) =>
       createQueuedProber(
         target,
-        { url, timeoutMs, turn },
+        { url, timeoutMs, queue },
         { ...options, closesAtTimeout, caller: sharing, isVital: true },
       ),
     );

@@ -18,7 +18,7 @@ test('the more members refuse connections, the less often each is tried, except 
     runningOf({
       ...{ key: 'n', node: 'n', endpoint: 'liveness', reads: null, url: 'tcp://n:1', job: 'kv' },
       target: { kind: 'tcp', ...place },
-      turn: { ...place, kind: 'heartbeat' },
+      queue: { address: 'a:1', slot: 'heartbeat' },
       intervalMs: 1000,
       timeoutMs: 1000,
     }),

@@ -24,11 +24,11 @@ export const createStoppedProcesses = (clock: Clock) => {
   };
   return {
     note: (entry: Running, { outcome, monoAt }: ProbeAnswer): void => {
-      const { endpoint, turn } = entry.spec;
+      const { endpoint, queue } = entry.spec;
       const wasRefused = entry.refusedAt !== null;
       const isRefused = outcome === 'refused' || (endpoint === CLIENT_ENDPOINT && outcome === 'unreachable');
       entry.refusedAt = isRefused ? monoAt : null;
-      if (isRefused === wasRefused || turn?.kind !== 'heartbeat') return;
+      if (isRefused === wasRefused || queue?.slot !== 'heartbeat') return;
       if (isRefused) members.add(entry);
       else members.delete(entry);
     },

@@ -47,12 +47,8 @@ export interface ProbeAnswer {
   readonly expiries?: Expiries | undefined;
 }
 
-/**
- * What a request to a member is for, which decides when it is its turn.
- * - `status`: what the member says about itself, for which it needs no other server.
- * - `read`, `write`: the checks that use it as its clients do.
- */
-export type RequestKind = 'heartbeat' | 'status' | 'read' | 'write' | 'other';
+/** The gate's slots for the endpoints of a member. Its `status` is what it says about itself, without asking another server. */
+export type EndpointSlot = 'heartbeat' | 'status' | 'other';
 
 /** An endpoint that is probed at its own interval. */
 export interface ProbeSpec {
@@ -70,8 +66,8 @@ export interface ProbeSpec {
   readonly timeoutMs: Ms;
   /** The interval while its cluster is calm: a multiple of the other. Absent: the same. */
   readonly calmMs?: Ms;
-  /** For an endpoint of a member: the address whose requests take turns, and what this one is for. */
-  readonly turn?: { readonly host: string; readonly port: number; readonly kind: RequestKind };
+  /** For an endpoint of a member: where its requests pass the gate. */
+  readonly queue?: { readonly address: string; readonly slot: EndpointSlot };
   /** All members of a healthy cluster would give the same response, so one is asked for all. */
   readonly isShared?: true;
   /** A quick response also counts as one of the liveness probe, which then needs to be sent only now and then. */

@@ -130,7 +130,7 @@ export const createProber = (target: ProbeTarget, given: ProberOptions): Prober 
 /** Creates the prober of a member's endpoint, whose requests pass the gate. */
 export const createQueuedProber = (
   target: ProbeTarget,
-  { url, timeoutMs, turn }: Required<Pick<ProbeSpec, 'url' | 'timeoutMs' | 'turn'>>,
+  { url, timeoutMs, queue }: Required<Pick<ProbeSpec, 'url' | 'timeoutMs' | 'queue'>>,
   {
     clock,
     connector,
@@ -140,14 +140,14 @@ export const createQueuedProber = (
     isVital = false,
   }: ProberOptions & Pick<QueuedOptions, 'closesAtTimeout'> & { readonly isVital?: boolean },
 ): Prober => {
-  const address = `${turn.host}:${turn.port}`;
+  const { address, slot } = queue;
   const options = { clock, connector, caller, onReset };
   const prober = new QueuedProber({
     ...options,
     url,
     timeoutMs,
     queue: () => connector.gate.queue(address, clock, caller),
-    slot: turn.kind,
+    slot,
     // Kafka's prober turns to another broker, and itself awaits what it has sent.
     closesAtTimeout:
       closesAtTimeout ||
@@ -155,6 +155,6 @@ export const createQueuedProber = (
     open: (onClosed) =>
       withTokenRenewal(createProber(target, { ...options, onReset: onClosed }), target, options),
   });
-  if (turn.kind === 'heartbeat') return prober;
+  if (slot === 'heartbeat') return prober;
   return withEndpointPause(prober, connector.gate.attempts(address, null), { url, isVital }, options);
 };

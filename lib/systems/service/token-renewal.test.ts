@@ -16,7 +16,7 @@ test('Vault’s token is renewed without any client check', async (t) => {
   const url = `http://${address}/v1/sys/storage/raft/configuration`;
   const prober = createQueuedProber(
     { kind: 'http', url, status: [], body: null, access: { authorization: 'Bearer unread', tls: null } },
-    { url, timeoutMs: 2000, turn: { host: '127.0.0.1', port, kind: 'other' } },
+    { url, timeoutMs: 2000, queue: { address: `127.0.0.1:${port}`, slot: 'other' } },
     {
       clock: { wall: () => 0, mono: () => 0 },
       connector: createConnector(),

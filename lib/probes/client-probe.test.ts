@@ -11,6 +11,7 @@ import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { WRITE } from '#lib/systems/testdata/client-check.ts';
 
+import { readError } from './client-attempt.ts';
 import { createClientProber } from './client-probe.ts';
 
 /** The outcome of a write that has these outcomes at the members, in the order in which they are tried. */
@@ -95,4 +96,23 @@ test('a denied check isn’t repeated, unless a certificate had expired', async 
   };
   assert.equal(await secondAfter('permission denied'), 'unreachable');
   assert.equal(await secondAfter('certificate has expired'), 'ok');
+});
+
+test('a passing refusal is no failure, and hides the outage after it for seconds at most', async () => {
+  const place = { host: '127.0.0.1', port: 1, others: [], isTls: false, access: OPEN_ACCESS };
+  for (const status of [429, 502]) {
+    let now = 0;
+    const prober = createClientProber(
+      { kind: 'client', system: 'any', ...place, write: null, fallback: null },
+      async () => () => Promise.reject(readError(now === 0 ? status : 500)),
+      () => assert.fail(),
+      { clock: { wall: () => now, mono: () => now }, connector: createConnector(), onReset: () => undefined },
+    );
+    const outcomes = [];
+    for (; now <= 3000; now += 1000) {
+      const { body } = await new Promise<ProbeAnswer>((done) => void prober.probe(false, done));
+      outcomes.push(ClientResultSchema.parse(JSON.parse(String(body))).outcome);
+    }
+    assert.deepEqual(outcomes, ['denied', 'denied', 'failed', 'failed']);
+  }
 });

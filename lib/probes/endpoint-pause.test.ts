@@ -33,3 +33,31 @@ test('a response that is too large is asked for ever more rarely, and its error 
   body = Buffer.of();
   assert.deepEqual([(await probe()).outcome, (await probe()).outcome], ['ok', 'ok']);
 });
+
+test('an endpoint that answers 404 is asked again: soon if it has worked, and always if it is vital', async (t) => {
+  for (const [first, isVital, requests] of [
+    [404, false, 3],
+    [200, false, 7],
+    [404, true, 10],
+  ] as const) {
+    let now = 0;
+    const { address, seen } = await serveTcp(t, (socket) =>
+      socket.once('data', () =>
+        socket.end(`HTTP/1.1 ${now === 0 ? first : 404} X\r\nconnection: close\r\n\r\n`),
+      ),
+    );
+    const url = `http://${address}/metrics`;
+    const prober = createQueuedProber(
+      { kind: 'http', url, status: [], body: null, access: OPEN_ACCESS },
+      { url, timeoutMs: 60_000, queue: { address, slot: 'other' } },
+      {
+        clock: { wall: () => now, mono: () => now },
+        connector: createConnector(),
+        onReset: () => undefined,
+        isVital,
+      },
+    );
+    for (; now < 100_000; now += 10_000) await new Promise((done) => void prober.probe(false, done));
+    assert.equal(seen.connections, requests);
+  }
+});

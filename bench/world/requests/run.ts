@@ -48,7 +48,11 @@ export const playRequests = async (seed: number, write?: (line: string) => void)
   const servers = new Map(services.flatMap((service) => service.servers).map((each) => [each.address, each]));
   const own = new Random(random.below(2 ** 32));
   using monitor = createWatcher({
-    ...{ name: 'monitor', config: configOf(services), agenda, epoch: EPOCH, random: () => own.next() },
+    name: 'monitor',
+    config: configOf(services),
+    agenda,
+    epoch: EPOCH,
+    random: () => own.next(),
     peerAt: (address) => servers.get(address) ?? gateway,
   });
   const say = (line: string): void => write?.(`${(agenda.now / 1000).toFixed(1).padStart(5)} s  ${line}`);

@@ -71,6 +71,16 @@ test('reads that hang leave room for one write', async () => {
   for (const name of ['read', 'read', 'write']) assert.equal(await late.timeOut(name), 'failed');
 });
 
+test('a request that returns because it was closed hasn’t been answered', async () => {
+  const { sent, attemptOf, timeOut } = start();
+  for (let i = 0; i < 2; i += 1) await timeOut('write');
+  attemptOf(AbortSignal.abort()).connector.gate.endWaits();
+  for (const { finish } of sent) finish();
+  await setImmediate();
+  for (let i = 0; i < 2; i += 1) await timeOut('write');
+  assert.equal(sent.length, 3);
+});
+
 test('behind a request to which nothing has come back, the server is unreachable', async () => {
   const { timeOut } = start();
   for (let i = 0; i < 3; i += 1) assert.equal(await timeOut('write', { isUnreached: true }), 'unreachable');

@@ -33,9 +33,11 @@ const start = (t: TestContext) => {
             done(answer);
           });
           const request = { url, isFresh, end: () => landing.land('ok', null) };
-          const { isReachable } = member;
           member.open.push(request);
-          return { expire: () => landing.land('timeout', 'closed'), hasReachedServer: () => isReachable };
+          return {
+            expire: () => landing.land('timeout', 'closed'),
+            hasReachedServer: () => member.isReachable,
+          };
         },
         close: () => undefined,
       }),
@@ -114,6 +116,18 @@ test('after a timeout on a new connection, only a status gets a second try', (t)
     pass(TIMEOUT_MS);
   }
   assert.deepEqual(open(), ['other', 'status', 'status']);
+});
+
+test('a connection that had to be opened anew doesn’t count as reused', (t) => {
+  const { endpoint, member, answer, open, pass } = start(t);
+  const closing = endpoint('/a', 'other');
+  closing.probe();
+  answer('/a');
+  member.isReachable = false;
+  closing.probe();
+  member.isReachable = true;
+  pass(TIMEOUT_MS);
+  assert.deepEqual(open(), ['/a']);
 });
 
 test('a request is given up after a minute, or when the member can’t be reached', (t) => {

@@ -152,6 +152,16 @@ test('when a wait ends, those that another question has held back may ask first'
   assert.equal(states(own, other), 'held overdue, invited');
 });
 
+test('after an answer in time, the next timeout gets a second try again', (t) => {
+  const { ask, hang } = start(t);
+  for (let i = 0; i < 3; i += 1) {
+    hang('client');
+    const second = ask('client');
+    assert.equal(second.state, 'sent');
+    second.end();
+  }
+});
+
 test('a heartbeat that was only slow closes nothing', (t) => {
   const { ask, hang } = start(t);
   const [slow, write] = [hang('heartbeat'), hang('client')];

@@ -169,4 +169,5 @@ test('requests that are refused together don’t lengthen the first wait', () =>
   const attempts = new Gate().attempts('a:1', null);
   for (const request of 'abcdef') attempts.refused(request, { kind: 'login', error: 'no' }, 0);
   assert.equal(attempts.standing('a', 2000), null);
+  assert.notEqual(attempts.standing('b', 4000), null, 'one login is under way already');
 });

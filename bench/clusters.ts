@@ -71,11 +71,16 @@ const monitor = async (
     command: [path.resolve(checkout, 'bin/quorate.ts'), 'serve'],
   });
   running.defer(async () => void (await product.stop()));
-  await eventually('all are healthy', async () => {
-    await sleep(2000);
-    const found = (await product.get<ClustersDto>('/api/clusters')).clusters;
-    return found.filter(({ verdict }) => verdict.level === 'healthy').length === spec.clusters;
-  });
+  let healthy = 0;
+  await eventually(
+    () => `all are healthy, but only ${healthy} are`,
+    async () => {
+      await sleep(2000);
+      const found = (await product.get<ClustersDto>('/api/clusters')).clusters;
+      healthy = found.filter(({ verdict }) => verdict.level === 'healthy').length;
+      return healthy === spec.clusters;
+    },
+  );
   await sleep(WARM_UP_MS);
   return product;
 };

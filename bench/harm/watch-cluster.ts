@@ -18,14 +18,14 @@ export const watchCluster = async ({ cleanup, startQuorate, report }: Stage, key
     // Without it, a cluster that falls silent would look like a loss of our own network.
     self: { canary: [new URL(receiver.url).host] },
   });
-  let [said, troubledAt] = ['', Date.now()];
+  let [trouble, troubledAt] = ['', Date.now()];
   const verdict = async (): Promise<string> => {
-    said = await clusterText(product, 'kv').catch(String);
-    if (!said.startsWith('healthy')) troubledAt = Date.now();
+    const said = await clusterText(product, 'kv').catch(String);
+    if (!said.startsWith('healthy')) [trouble, troubledAt] = [said, Date.now()];
     return said;
   };
   const isCalm = (): Promise<boolean> => verdict().then(() => Date.now() - troubledAt > CALM_MS);
-  await eventually(() => `a calm cluster, but ${said}`, isCalm, 90_000, 500);
+  await eventually(() => `a calm cluster, but ${trouble}`, isCalm, 90_000, 500);
   /** The critical alerts so far, including those that have ended. */
   const pages = (): string =>
     noticesOf(receiver.received)
@@ -42,7 +42,11 @@ export const watchCluster = async ({ cleanup, startQuorate, report }: Stage, key
       const after = Math.max(0, Math.ceil((troubledAt - from) / 1000));
       report('writes of a client', ...writes);
       report('critical alerts', pages(), pages() === 'none');
-      report('last verdict other than healthy', `after ${after} s; now ${said}`, after <= RECOVERY_SECONDS);
+      report(
+        'last verdict other than healthy',
+        after === 0 ? 'none' : `after ${after} s: ${trouble}`,
+        after <= RECOVERY_SECONDS,
+      );
     },
   };
 };

@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
@@ -220,4 +222,35 @@ test('a limit of silence is picked from the recorded gaps, and saved or shown as
   await expect(page.getByText('That happened once')).toBeVisible();
   await expect(page.getByText('detection: { tolerate: 12s, max_silence: 12s }')).toBeVisible();
   await expectSound(page, 'job');
+});
+
+test('the page and the doctor say what isn’t being asked, and Check now asks', async ({ page }) => {
+  let status = 401;
+  const { address } = stopLater(await serve((_request, response) => response.writeHead(status).end()));
+  const login = { username: 'a', password: 'b' };
+  const job = {
+    name: 'web',
+    interval: '1s',
+    pull: { basic_auth: login },
+    static_configs: [{ targets: [address] }],
+  };
+  const product = stopLater(await startProduct({ config: JSON.stringify({ heartbeats: [job] }) }));
+  await becomes(product, address, 'down');
+  await openPage(page, `${product.url}/nodes/${address}`);
+  const held = page.getByTestId('held');
+  await expect(held).toContainText(/not sent since \d.*next try by \d.*refused the login/);
+  await expectSound(page, 'held');
+  const doctor = ['bin/quorate.ts', 'doctor', '--data', product.dataDir, '--url', product.url];
+  await expect
+    .poll(async () => (await promisify(execFile)(process.execPath, doctor)).stdout)
+    .toMatch(/warning +web, .*not sent since .*refused the login/);
+  const answer = page.waitForResponse(/check-now$/);
+  await held.getByRole('button', { name: 'Check now' }).click();
+  expect((await answer).status()).toBe(204);
+  status = 200;
+  await eventually('it is up', async () => {
+    await product.change(`POST /api/nodes/${address}/check-now`);
+    return (await product.get<NodeDto>(`/api/nodes/${address}`)).state === 'up';
+  });
+  await expect(held).toBeHidden();
 });

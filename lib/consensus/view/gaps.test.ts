@@ -23,6 +23,7 @@ const working = (settings = {}) => {
 test('a request that has worked and then fails or isn’t sent for a minute is named, until it works again', () => {
   for (const [endpoint, result, request, error] of [
     ['metrics', ERROR, '/metrics', /500/],
+    ['metrics', held('refused', NOT_FOUND), '/metrics', /404/],
     ['metrics', BUSY, '/metrics', /not sent/],
     ['client', held('refused', LIMITED), 'client', /429/],
     ['client', BUSY, 'client', /not sent/],
@@ -57,7 +58,7 @@ test('a fault with an alert of its own is no gap', () => {
     { write: HANGS, metrics: ERROR },
     { client: WRONG_PASSWORD },
     { 'n3/client': checked({ outcome: 'unreachable', did: 'read', error: 'refused' }) },
-    { 'n3/metrics': { ...ERROR, status: 403 } },
+    { 'n3/metrics': { ...ERROR, status: 400 } },
     { write: checked({ outcome: 'denied', did: 'write', error: 'no' }) },
   ])
     assert.doesNotMatch(working({ ...LOGIN, write_check: {} }).run(70, fault), /partly-unread|^healthy$/);

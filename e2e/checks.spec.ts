@@ -238,7 +238,7 @@ test('the page and the doctor say what isn’t being asked, and Check now asks',
   await becomes(product, address, 'down');
   await openPage(page, `${product.url}/nodes/${address}`);
   const held = page.getByTestId('held');
-  await expect(held).toContainText(/not sent since \d.*next try by \d.*refused the login/);
+  await expect(held).toContainText(/not sent since \d.*the wait ends by \d.*refused the login/);
   await expectSound(page, 'held');
   const doctor = ['bin/quorate.ts', 'doctor', '--data', product.dataDir, '--url', product.url];
   await expect

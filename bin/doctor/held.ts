@@ -18,7 +18,7 @@ export const checkHeld = async (instance: string | undefined): Promise<CheckResu
       held === undefined
         ? []
         : warning(
-            `${job}, ${url}: not sent since ${held.since}; next try by ${held.until}. ${inEnglish(message('ui.held-reason', { reason: held.reason }))}`,
+            `${job}, ${url}: not sent since ${held.since}; the wait ends by ${held.until}. ${inEnglish(message('ui.held-reason', { reason: held.reason }))}`,
             `remove the cause, then wait or choose Check now on the page of ${node}`,
           ),
     );

@@ -112,7 +112,7 @@ export const nodeDetail = (state: MonitorState, id: NodeId, at: Instant): NodeDe
   if (entry === undefined) return null;
   const { runtime, decision } = entry;
   const heldRequests = heldAt(state, id, at.mono).map(({ spec, wait }) => ({
-    request: requestName(spec),
+    request: spec.endpoint === 'liveness' ? spec.endpoint : requestName(spec),
     ...wait,
   }));
   const judged = { ...runtime.detail(at.mono, at.wall, entry.withheld), heldRequests };

@@ -267,6 +267,7 @@ export const createGroup = (
   const ids = plan.members.map(({ node }) => node);
   clientChecks.keep(ids);
   metrics.keep(ids);
+  recovery.keep(ids);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const logins = createRefusedLogins(adapter, view.known);

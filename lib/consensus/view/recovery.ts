@@ -6,6 +6,8 @@ import type { Ms } from '#lib/model/time.ts';
 export interface Recovery {
   /** @param isVital whether every running member offers the endpoint */
   take(reading: Reading, isVital: boolean): void;
+  /** Forgets all other members. */
+  keep(nodes: readonly NodeId[]): void;
   noteAbsence(node: NodeId, at: Ms): void;
   /** The last sign that a member was away, however briefly; minus infinity: there was none. */
   stoppedAt(node: NodeId): Ms;
@@ -29,6 +31,10 @@ export const createRecovery = (currentMs: ReadonlyMap<string, Ms>): Recovery => 
       if (typeof startedAt !== 'number') return;
       if (startedAt - (starts.get(node) ?? startedAt) > SAME_START_MS) stops.set(node, at);
       starts.set(node, startedAt);
+    },
+    keep: (nodes) => {
+      for (const times of [stops, starts])
+        for (const node of times.keys()) if (!nodes.includes(node)) times.delete(node);
     },
     noteAbsence: (node, at) => void stops.set(node, at),
     stoppedAt: (node) => stops.get(node) ?? -Infinity,

@@ -103,6 +103,7 @@ export const createSchedule = <Cluster extends object>(changed: Set<Cluster>) =>
     },
     remove: (cluster: Cluster): void => {
       changed.delete(cluster);
+      troubleAt.delete(cluster);
       evaluatedAt.delete(cluster);
     },
   };

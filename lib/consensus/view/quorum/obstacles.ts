@@ -141,6 +141,7 @@ export const createUncounted = () => {
     const written = view.leader.node === null ? undefined : known(view.leader.node).writtenAt;
     const now = { at: view.outlook.at, index: view.commit?.index ?? written };
     const uncounted = new Map<NodeId, MemberObstacle>();
+    for (const node of fell.keys()) if (!nodes.includes(node)) fell.delete(node);
     for (const node of nodes) {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);

@@ -31,7 +31,7 @@ import type { Output } from './output.ts';
 import { createPlanning } from './planning.ts';
 import { createFailures } from './self/failures.ts';
 import { createIsolation } from './self/isolation.ts';
-import { createSelfMonitoring } from './self/self-monitoring.ts';
+import { createSelfMonitoring, TICK_MS } from './self/self-monitoring.ts';
 import { createDerivedMetrics } from './series/derived-metrics.ts';
 import { createPeriodicSeries } from './series/periodic-series.ts';
 import { createSkews } from './series/skews.ts';
@@ -43,6 +43,11 @@ import { createWitnesses } from './witnesses.ts';
 const EVALUATION_MS = 100;
 /** A large plan takes long to make, so elections that come together share one. */
 const REPLAN_MS_PER_PROBE = 0.25;
+/** At a start, every cluster finds its leader. Frequent plans would take the time that the others need for that. */
+const FIRST_PLAN_MS_PER_PROBE = 1.5;
+/** Late ticks leave no spare time. They evaluate a cluster for so much delay, or probes would crowd out all verdicts. */
+const LATE_MS_PER_CLUSTER = 5;
+const MAX_LATE_MS = 500;
 const FULL_EVALUATION_MS = 1000;
 /** Outcomes without any response. Every other outcome shows that the network works. */
 const NO_ANSWER: readonly ProbeAnswer['outcome'][] = ['timeout', 'unreachable'];
@@ -149,11 +154,17 @@ export const createMonitor = ({
   let tickedAt = 0;
 
   const evaluateCluster = (at: Instant): void => {
-    if (clusterEvaluator.next(at)) planning.outdateAfter(probes.size * REPLAN_MS_PER_PROBE, at.mono);
+    if (!clusterEvaluator.next(at)) return;
+    const isStarting = groups.values().some((group) => group.status() === null);
+    planning.outdateAfter(
+      probes.size * (isStarting ? FIRST_PLAN_MS_PER_PROBE : REPLAN_MS_PER_PROBE),
+      at.mono,
+    );
   };
 
   const tick = (input: Extract<Input, { kind: 'tick' }>, at: Instant): void => {
     const { loopCounters, wasIdle, isBehind, isSliced = false } = input;
+    const lateMs = Math.min(MAX_LATE_MS, at.mono - tickedAt - TICK_MS);
     tickedAt = at.mono;
     clusterEvaluator.interrupt();
     const slept = health.tick(loopCounters, at, wasIdle, isBehind);
@@ -179,6 +190,10 @@ export const createMonitor = ({
     clusterEvaluator.begin(at, isFull, isBehind);
     do evaluateCluster(at);
     while (!isSliced && clusterEvaluator.hasNext());
+    for (let owed = Math.min(registry.changed.size, lateMs / LATE_MS_PER_CLUSTER); owed >= 1; owed -= 1) {
+      if (!clusterEvaluator.hasNext()) clusterEvaluator.begin(at, false, isBehind);
+      evaluateCluster(at);
+    }
     periodicSeries.writeDue(at, input.queuedMs);
     pools.advance(at, groups);
   };

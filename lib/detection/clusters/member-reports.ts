@@ -54,6 +54,9 @@ const hasSlowedReadFailed = ({ endpoint, calmMs }: ProbeSpec, answer: ProbeAnswe
 const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
   (rttMs ?? 0) > (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
 
+const isQuickWrite = ({ plan }: Group, { outcome, rttMs }: ProbeAnswer): boolean =>
+  outcome === 'ok' && (rttMs ?? 0) <= (plan.writeCheck?.slowMs ?? 0);
+
 /** @param onOtherNeeds called when other endpoints of a member can be requested, or other members are to be monitored */
 export const createMemberReports = (
   output: Output,
@@ -101,7 +104,11 @@ export const createMemberReports = (
     if (isNews || isElecting || (novelty === 'news' && spec.calmMs !== undefined))
       schedule.hurry(group, answer.monoAt);
     else if (novelty === 'news') schedule.unsettle(group, answer.monoAt);
-    if (novelty === 'routine' && spec.endpoint !== WRITE_ENDPOINT) schedule.read(group, answer.monoAt);
+    // A thousand clusters make 200 writes a second, too many for an evaluation after each.
+    const canWait =
+      spec.endpoint !== WRITE_ENDPOINT ||
+      (isQuickWrite(group, answer) && schedule.canWait(group, answer.monoAt));
+    if (novelty === 'routine' && canWait) schedule.read(group, answer.monoAt);
     else changed.add(group);
     // That a member which is down fails its clients needs no confirmation.
     const isExplained = entry.decision.state === 'down' && spec.endpoint !== WRITE_ENDPOINT;

@@ -87,3 +87,19 @@ test('a cluster with news is late until it is evaluated', () => {
   run(4000);
   assert.ok(Math.max(...delays) >= 1);
 });
+
+test('a monitor without spare time still evaluates the clusters that have news', () => {
+  const members = (i: number) => [{ node: `n${i}`, address: `127.0.0.1:${i + 1}` }];
+  const clusters = Array.from({ length: 200 }, (_, i) => ({
+    name: `c${i}`,
+    system: 'raft',
+    members: members(i),
+  }));
+  const { world, run, starve, configure, delays } = playStarved();
+  configure(JSON.stringify({ clusters }));
+  run(4000);
+  world.isSliced = true;
+  world.leader = null;
+  starve(12_000, 450, 50);
+  assert.ok(Math.max(...delays) <= 2, delays.join());
+});

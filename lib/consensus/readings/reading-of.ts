@@ -18,7 +18,8 @@ export const isAbsent = ({ status }: ProbeAnswer): boolean =>
   status === 404 || status === 405 || status === 501;
 
 /** Whether a request had to wait for another one, so that its result is no evidence of anything. */
-export const isUnasked = ({ hold }: ProbeAnswer): boolean => hold?.reason === 'busy';
+export const isUnasked = ({ hold, outcome }: ProbeAnswer): boolean =>
+  hold?.reason === 'busy' && outcome === 'timeout';
 
 export type Read = Pick<Reading, 'error' | 'isDenied' | 'fields'>;
 

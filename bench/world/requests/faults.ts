@@ -50,10 +50,13 @@ const hang = (
   endpoints: readonly string[],
 ): Fault => {
   const isAnswered = random.chance(0.5);
+  const ms = service.system === 'check' ? 15_000 : 60_000;
   return {
     text: `${endpoints.join(' ')} at ${names(servers)}, ${isAnswered ? 'answered late' : 'never answered'}`,
     heal: interfere(servers, ({ endpoint }) => (endpoints.includes(endpoint) ? 'hangs' : null), isAnswered),
-    waitMs: isAnswered ? 0 : service.system === 'check' ? 15_000 : 60_000,
+    waitMs: isAnswered ? 0 : ms,
+    // The late answer never arrives then.
+    longerWait: { with: ['forgotten', 'swallowed'], ms },
   };
 };
 

@@ -159,8 +159,8 @@ test('names discovered nodes after their members, unless another host has a node
     plan.probes.filter((probe) => probe.node === node).map((probe) => probe.reads ?? 'connect');
   assert.deepEqual(
     endpointsOf('n1'),
-    ['status', 'members', 'health', 'leaderStats', 'client'],
-    'what is absent is not asked again',
+    ['status', 'members', 'metrics', 'health', 'leaderStats', 'client'],
+    'what is absent may come back',
   );
   assert.deepEqual(endpointsOf('two.n1'), ['status', 'members', 'metrics', 'health', 'client']);
   assert.deepEqual(endpointsOf('10.0.2.1:2379'), ['connect'], 'nobody knows yet what it is');

@@ -103,10 +103,11 @@ const watch = async (t: TestContext, system: System, configured = system.id) => 
   return seen;
 };
 
+// One in each of the four slots, the write check, and two more heartbeats.
 for (const system of SYSTEMS) {
-  test(`${system.id}: a member that finishes each request after 30 s works on six of ours at most`, async (t) => {
+  test(`${system.id}: a member that finishes each request after 30 s works on seven of ours at most`, async (t) => {
     const { most, finished, heartbeats } = await watch(t, system);
-    assert.ok(most <= 6, `${most} at once`);
+    assert.ok(most <= 7, `${most} at once`);
     assert.ok(finished >= 3, 'it is still asked');
     assert.ok(heartbeats.filter((outcome) => outcome === 'timeout').length >= 20, 'its silence is reported');
   });

@@ -14,7 +14,8 @@ export const closedAtStandby =
     const { connector, target, signal, clock, caller } = attempt;
     if (target.isLeader === true) return request(attempt);
     const closing = { ...attempt, keepOpen: undefined };
-    if (target.write === null) return request(closing);
+    // Nothing else would show when writes to the user's address work again.
+    if (target.write === null || target.write.address !== null) return request(closing);
     // The active node may go on with a cancelled write, so the next one has to wait.
     const attempts = connector.gate.attempts(`${target.host}:${target.port}`, null);
     if (attempts.standing(FORWARDED, clock.mono(), caller) !== null)

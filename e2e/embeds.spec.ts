@@ -47,6 +47,10 @@ test.beforeAll(async ({ shared }) => {
     const { nodes } = await product.get<NodesDto>('/api/nodes');
     return nodes.length === 10 && nodes.every((node) => node.phi !== null);
   });
+  await eventually(
+    'the cluster has a verdict',
+    async () => (await fetch(`${product.url}/api/clusters/kv`)).ok,
+  );
   snippets = await createSnippets(product.url);
   const addresses = [...snippets.values()].map((snippet) => product.url + snippet);
   for (const site of [allowed, foreign]) {

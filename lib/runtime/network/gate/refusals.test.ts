@@ -171,3 +171,15 @@ test('requests that are refused together don’t lengthen the first wait', () =>
   assert.equal(attempts.standing('a', 2000), null);
   assert.notEqual(attempts.standing('b', 4000), null, 'one login is under way already');
 });
+
+test('a rare request holds up no handshake, and a login for a minute at most', () => {
+  for (const [kind, longest] of [
+    ['handshake', 922],
+    ['login', 960],
+  ] as const) {
+    const run = play();
+    run(2, { often: kind, rare: kind });
+    const { often = [] } = run(3000, { often: kind });
+    assert.equal((often[9] ?? 0) - (often[8] ?? 0), longest, kind);
+  }
+});

@@ -5,6 +5,8 @@ import type { Wait } from './waits.ts';
 
 /** A server's login service may fail for a moment, so a login that has worked is first repeated quickly. */
 const GLITCH = { refusals: 6, waitMs: 900 };
+/** How long the others wait for the request whose turn it is, which may no longer be due. */
+const TURN_MS: Ms = 60_000;
 
 export interface Refusal {
   readonly kind: Wait;
@@ -51,8 +53,9 @@ export class Refusals {
     if (refused === undefined) return null;
     const { refusal, run } = refused;
     const ms = run.waits < 0 ? GLITCH.waitMs : waitMs(refusal.kind, run.waits + (refusal.skips ?? 0));
-    // A login is tried with one request after the other. The next one may no longer be due, so the others don't wait forever.
-    const until = run.lastAt + ms * (run === this.#ofLogin && request !== next ? 2 : 1);
+    // A login may be refused for some requests only, so they take turns. A handshake is the same for all.
+    const isOutOfTurn = refusal.kind === 'login' && request !== next;
+    const until = run.lastAt + ms + (isOutOfTurn ? Math.min(ms, TURN_MS) : 0);
     if (at < until) {
       this.#refused.set(request, refused);
       return { refusal, until };

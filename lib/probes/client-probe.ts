@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events';
-import { setTimeout as sleep } from 'node:timers/promises';
 
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
@@ -83,7 +82,10 @@ const tryEach = async (request: ClientRequest, attempt: Attempt): Promise<Result
   const own = tryOnce(request, attempt).then((result): Results => [result]);
   const [next, ...others] = target.others;
   if (next === undefined) return own;
-  const early = await Promise.race([own, sleep(NEXT_AFTER_MS, null, { signal }).catch(() => null)]);
+  // An aborted sleep would capture a stack trace for every write.
+  const due = Promise.withResolvers<null>();
+  const timer = setTimeout(() => due.resolve(null), NEXT_AFTER_MS);
+  const early = await Promise.race([own, due.promise]).finally(() => clearTimeout(timer));
   if (signal.aborted || (early !== null && isFinal(early[0]))) return own;
   const place = { host: hostOf(next), port: portOf(next, target.isTls ? 443 : 80) };
   const later = tryEach(request, { ...attempt, target: { ...target, ...place, others, isLeader: false } });

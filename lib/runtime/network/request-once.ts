@@ -45,12 +45,15 @@ export const requestBytes = async (client: Dispatcher, request: Outgoing): Promi
   return { status: statusCode, headers, body: await body.bytes() };
 };
 
+/** Without a reason, each client would capture and format a stack trace. */
+const CLOSED = new Error('the client is closed');
+
 /** Closes a client when the work with it has ended. */
 export const withClient = async <T>(client: Dispatcher, work: () => Promise<T>): Promise<T> => {
   try {
     return await work();
   } finally {
-    client.destroy().catch(() => undefined);
+    client.destroy(CLOSED).catch(() => undefined);
   }
 };
 

@@ -2,6 +2,7 @@ import { isUnasked } from '#lib/consensus/readings/reading-of.ts';
 import { emptyProjection, projectionFromJson } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant } from '#lib/model/time.ts';
 
@@ -241,7 +242,8 @@ export const createMonitor = ({
       entry.expiries = answer.expiries;
     readTimes.take(spec, answer);
     if (provenReads.take(spec, answer)) output.effects().hasLearned = true;
-    memberReports.take(entry, spec, answer);
+    const isOwnWrite = spec.endpoint === WRITE_ENDPOINT && entry.runtime.plan.via === undefined;
+    memberReports.take(entry, spec, isOwnWrite ? { ...answer, awakeMs: health.awakeDuring(answer) } : answer);
     if (spec.endpoint === 'liveness') nodeEvaluator.probed(entry, spec, answer, at);
   };
 

@@ -7,7 +7,7 @@ import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { seriesLiveness } from '../from-series/liveness.ts';
-import { createDeafness, NOTICED_MS } from './deafness.ts';
+import { createOwnOutages, NOTICED_MS } from './own-outages.ts';
 import { isHostDown } from './host-down.ts';
 import { heardCounts } from '../series/series.ts';
 import { silentSince } from '../nodes/monitored-node.ts';
@@ -51,7 +51,7 @@ export const createClusterEvaluator = (
   /** The rest of the current round; null: it has ended. */
   let due: Generator<Group, void> | null = null;
   let areProbesPostponed = false;
-  const deafness = createDeafness(health);
+  const ownOutages = createOwnOutages(health);
 
   /** Which peers hear a member, and whether a write succeeds, may change without a status event. @returns whether they did */
   const noteMeasures = (group: Group): boolean => {
@@ -114,7 +114,7 @@ export const createClusterEvaluator = (
     const { dependsOn } = group.plan;
     const dependencies =
       dependsOn && new Map(dependsOn.map((id) => [id, registry.groups.get(id)?.status() ?? null]));
-    deafness.excuse(group);
+    ownOutages.excuse(group);
     const drafts = group.evaluate(
       at,
       liveness,
@@ -228,7 +228,7 @@ export const createClusterEvaluator = (
      */
     begin: (at: Instant, isFull: boolean, isBehind = false): void => {
       areProbesPostponed = isBehind;
-      deafness.follow(at.mono, isBehind);
+      ownOutages.follow(at.mono, isBehind);
       due = null;
       if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return;
       hasBegun = registry.groups.size > 0;

@@ -54,8 +54,8 @@ const hasSlowedReadFailed = ({ endpoint, calmMs }: ProbeSpec, answer: ProbeAnswe
 const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
   (rttMs ?? 0) > (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
 
-const isQuickWrite = ({ plan }: Group, { outcome, rttMs }: ProbeAnswer): boolean =>
-  outcome === 'ok' && (rttMs ?? 0) <= (plan.writeCheck?.slowMs ?? 0);
+const isQuickWrite = ({ plan }: Group, { outcome, rttMs, awakeMs }: ProbeAnswer): boolean =>
+  outcome === 'ok' && (awakeMs ?? rttMs ?? 0) <= (plan.writeCheck?.slowMs ?? 0);
 
 /** @param onOtherNeeds called when other endpoints of a member can be requested, or other members are to be monitored */
 export const createMemberReports = (

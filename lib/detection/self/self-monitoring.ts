@@ -1,5 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 import { IDLE_MS, LOOP_HEARTBEAT_MS } from '#lib/model/loop-intervals.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { createMonitorHealth } from './monitor-health.ts';
@@ -155,6 +156,9 @@ export const createSelfMonitoring = (output: Output) => {
     },
     /** How long no node has been heard, excluding time when we could not receive anything. */
     heardNobodyFor: (last: Ms, now: Ms): Ms => probed.stalls.silence(last, now),
+    /** A round trip without our own stalls, including one that no tick has recorded yet. */
+    awakeDuring: ({ monoAt, rttMs }: Pick<ProbeAnswer, 'monoAt' | 'rttMs'>): Ms =>
+      probed.stalls.silence(monoAt - (rttMs ?? 0), Math.min(monoAt, (tickedAt ?? monoAt) + 2 * TICK_MS)),
     /** Records a span in which no node could be heard, so that it doesn't count as silence. */
     deaf: (from: Ms, to: Ms): void => exclude(from, to),
     /** Delays verdicts for a moment after a reconnect, so that nodes can be heard again first. */

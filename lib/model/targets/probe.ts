@@ -33,6 +33,8 @@ export interface ProbeAnswer {
   readonly isOvertaken?: true;
   /** It is the response to another probe, which saved a request. */
   readonly isCopy?: true;
+  /** The part of `rttMs` in which the monitor itself wasn't stalled. Absent: not measured. */
+  readonly awakeMs?: Ms;
   /** No request was sent, and an earlier failure stands. So it doesn't show that the network works. */
   readonly isRepeated?: true | undefined;
   /** The gate has held its request back. A lesser one may have stood in for it, such as a plain connection. */

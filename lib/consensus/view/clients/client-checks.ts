@@ -105,10 +105,10 @@ export const createClientChecks = (
     take: ({ node, endpoint }: ProbeSpec, answer: ProbeAnswer): boolean => {
       const result = resultOf(answer);
       if (result === null) return answer.outcome === 'timeout'; // the member was busy with another request
-      const { monoAt: at, rttMs } = answer;
+      const { monoAt: at, rttMs, awakeMs = Infinity } = answer;
       const checked = {
         ...result,
-        durationMs: result.durationMs ?? rttMs ?? 0,
+        durationMs: Math.min(result.durationMs ?? rttMs ?? 0, awakeMs),
         sentAt: at - (rttMs ?? 0),
         at,
       };

@@ -10,7 +10,7 @@ const AWAKE_MS: Ms = 1000;
 export const NOTICED_MS: Ms = 4000;
 
 /** Remembers the last time in which this monitor stalled or had no network. A cluster may be evaluated much later. */
-export const createDeafness = (health: Pick<SelfMonitoring, 'heardNobodyFor' | 'isResting'>) => {
+export const createOwnOutages = (health: Pick<SelfMonitoring, 'heardNobodyFor' | 'isResting'>) => {
   let awakeAt: Ms = Infinity;
   let last: { readonly from: Ms; readonly to: Ms } | null = null;
   return {

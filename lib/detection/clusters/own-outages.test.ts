@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { HANGS, playCluster } from '../testdata/cluster.ts';
+import { checked, HANGS, playCluster } from '../testdata/cluster.ts';
 
 test('our own stall excuses the failures around it, but neither later ones nor an outage from before', () => {
   const { run, stall } = playCluster({ write_check: {} });
@@ -12,4 +12,15 @@ test('our own stall excuses the failures around it, but neither later ones nor a
   assert.equal(run(17, { write: HANGS }), 'lost, write-fails');
   stall(4);
   assert.equal(run(4, { write: HANGS }), 'lost, write-fails');
+});
+
+test('a write isn’t slow because we stalled while it was under way', () => {
+  const { run, stall } = playCluster({ write_check: {} });
+  const write = { ...checked({ outcome: 'ok', did: 'write', durationMs: 1500 }), rttMs: 1500 };
+  run(10);
+  for (let i = 0; i < 40; i += 1) {
+    assert.equal(run(0.05, { write }), 'healthy');
+    stall(0.45);
+  }
+  assert.equal(run(20, { write }), 'degraded, writes-slow');
 });

@@ -104,7 +104,8 @@ export class QueuedProber implements Prober, Flight {
     const { slots } = request.queue;
     const end = (answer: ProbeAnswer): void => this.#end(request, answer);
     // If another connection was lost without a sign, this one probably was too.
-    const isFresh = fresh || slots.isSilent('heartbeat') || (this.#answeredAt ?? Infinity) < slots.lostAt;
+    const mayBeLost = slots.isSilent('heartbeat') || slots.isSilent(request.slot);
+    const isFresh = fresh || mayBeLost || (this.#answeredAt ?? Infinity) < slots.lostAt;
     request.sentAt = clock.mono();
     try {
       request.connection = this.#connection ??= this.#open();

@@ -7,6 +7,7 @@ import { playRequests } from './run.ts';
 const SEEDS = {
   'connections to Redis Cluster are forgotten': 38,
   'connections to etcd are forgotten': 53,
+  'connections are forgotten while the password is refused': 7719,
   'one request is swallowed': 31,
   'writes hang in the other cluster behind a load balancer': 14,
   'a proxy refuses requests for a while': 136,

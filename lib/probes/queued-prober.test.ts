@@ -104,9 +104,25 @@ test('a timeout on a reused connection isn’t reported, unless a new one times 
   answer('/b');
   for (const each of [lost, idle]) each.probe();
   pass(2 * TIMEOUT_MS);
-  assert.deepEqual(results().toSorted(), ['/b ok', 'still no answer from /a', 'still no answer from /b']);
+  assert.deepEqual(results().toSorted(), [
+    '/b ok',
+    'no answer from /b after 2.0 s',
+    'still no answer from /a',
+  ]);
   for (const url of ['/a', '/b']) answer(url);
   assert.deepEqual(results(), [], 'late responses are dropped');
+});
+
+test('two endpoints whose connections are both lost are read over new ones, without a failure', (t) => {
+  const { endpoint, member, open, answer, pass, results } = start(t);
+  const endpoints = [endpoint('/a', 'other'), endpoint('/b', 'other')];
+  for (const each of endpoints) each.probe();
+  for (const url of ['/a', '/b']) answer(url);
+  results();
+  for (const each of endpoints) each.probe();
+  pass(TIMEOUT_MS);
+  for (const url of ['/b', '/a']) member.open.find((each) => each.url === url && each.isFresh)?.end();
+  assert.deepEqual([results(), open()], [['/b ok', '/a ok'], []]);
 });
 
 test('after a timeout on a new connection, only a status gets a second try', (t) => {

@@ -24,3 +24,14 @@ test('a write isn’t slow because we stalled while it was under way', () => {
   }
   assert.equal(run(20, { write }), 'degraded, writes-slow');
 });
+
+test('slow writes don’t count as quick ones because we stalled', () => {
+  const { run, stall } = playCluster({ write_check: {} });
+  const write = { ...checked({ outcome: 'ok', did: 'write', durationMs: 1500 }), rttMs: 1500 };
+  run(30, { write });
+  for (let i = 0; i < 60; i += 1) {
+    assert.equal(run(0.05, { write }), 'degraded, writes-slow');
+    stall(0.45);
+  }
+  assert.equal(run(30), 'healthy');
+});

@@ -29,10 +29,11 @@ export const DEGRADATIONS = {
       const written = clients?.write?.recent.filter(({ outcome }) => outcome === 'ok').slice(-SLOW_IN_A_ROW);
       const slowMs = clients?.write?.limits.slowMs ?? Infinity;
       if (written?.length === SLOW_IN_A_ROW) {
-        const slow = written.filter(({ durationMs = 0 }) => durationMs > slowMs).length;
-        // A write may get through between two stalls.
+        const slow = written.filter(({ durationMs = 0 }) => durationMs > slowMs);
         const wasSlow = before?.findings?.some(({ kind }) => kind === 'writes-slow') === true;
-        return slow >= (wasSlow ? 1 : SLOW_IN_A_ROW);
+        // A write may get through between two stalls of a disk. One that our own stall may have delayed changes nothing.
+        if (wasSlow) return slow.length > 0;
+        return slow.filter(({ awakeMs = Infinity }) => awakeMs > slowMs).length === SLOW_IN_A_ROW;
       }
       const { disks, requests } = view.slow;
       const isFast = (node: string): boolean => !disks.includes(node) && liveness(node).state !== 'down';

@@ -5,6 +5,8 @@ import type { Ms } from '#lib/model/time.ts';
 export interface Checked extends ClientResult {
   readonly sentAt: Ms;
   readonly at: Ms;
+  /** As in `ProbeAnswer`. */
+  readonly awakeMs?: Ms;
 }
 
 /** Failures must last longer than an ordinary election. */

@@ -105,10 +105,11 @@ export const createClientChecks = (
     take: ({ node, endpoint }: ProbeSpec, answer: ProbeAnswer): boolean => {
       const result = resultOf(answer);
       if (result === null) return answer.outcome === 'timeout'; // the member was busy with another request
-      const { monoAt: at, rttMs, awakeMs = Infinity } = answer;
+      const { monoAt: at, rttMs, awakeMs } = answer;
       const checked = {
         ...result,
-        durationMs: Math.min(result.durationMs ?? rttMs ?? 0, awakeMs),
+        durationMs: result.durationMs ?? rttMs ?? 0,
+        ...(awakeMs !== undefined && { awakeMs }),
         sentAt: at - (rttMs ?? 0),
         at,
       };

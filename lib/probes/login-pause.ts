@@ -79,7 +79,11 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
           ? refusalIn(answer) !== null
           : answer.outcome === 'ok' || answer.status !== null;
         heardAt = isThere ? answer.monoAt : -Infinity;
-        done(isThere ? { ...answer, outcome, error, status, body } : answer);
+        done(
+          isThere
+            ? { ...answer, outcome, error, status, body, ...(!isHeartbeat && { isStandIn: true }) }
+            : answer,
+        );
       });
     },
     close: () => {

@@ -134,8 +134,8 @@ export class QueuedProber implements Prober, Flight {
   }
 
   #end(request: Request, answer: ProbeAnswer): void {
-    const isAnswered =
-      (answer.outcome === 'ok' || answer.outcome === 'http-status') && answer.isRepeated !== true;
+    const { outcome, isRepeated = false, isStandIn = false } = answer;
+    const isAnswered = (outcome === 'ok' || outcome === 'http-status') && !isRepeated && !isStandIn;
     const isAwaited = request === this.#request;
     if (isAwaited) this.#forget();
     request.queue.end(request, isAnswered);

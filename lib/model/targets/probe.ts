@@ -37,6 +37,8 @@ export interface ProbeAnswer {
   readonly awakeMs?: Ms;
   /** No request was sent, and an earlier failure stands. So it doesn't show that the network works. */
   readonly isRepeated?: true | undefined;
+  /** An earlier refusal stands, and the server has accepted a connection. So would a frozen one. */
+  readonly isStandIn?: true;
   /** The gate has held its request back. A lesser one may have stood in for it, such as a plain connection. */
   readonly hold?: Hold | undefined;
   /** The check has stopped for lack of a working login, so the state of its server is unknown. */

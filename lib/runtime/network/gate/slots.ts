@@ -82,7 +82,7 @@ export class Slots<Request extends SlotRequest> {
     return this.#silent.has(slot);
   }
 
-  /** How often a question has timed out since it was last answered in time. */
+  /** How often in a row a question has timed out. */
   timeoutsOf(request: SlotRequest): number {
     return this.#unanswered.get(questionOf(request))?.timeouts ?? 0;
   }
@@ -102,22 +102,23 @@ export class Slots<Request extends SlotRequest> {
     this.#silent.add(request.slot);
     // The wait of a check includes its timeout, which users choose.
     const until = (wait === 'check' ? sentAt : at) + waitMs(wait, run.waits);
-    this.ended(request);
+    this.#remove(request);
     this.overdue = [...this.overdue, { request, timedOutAt: at, wait, until }];
     return until;
   }
 
   ended(request: Request): void {
-    this.#inTime = this.#inTime.filter((each) => each !== request);
-    if (this.overdue.length > 0) this.overdue = this.overdue.filter((each) => each.request !== request);
+    const run = this.#settledRun(request);
+    // Even an error in time ends the timeouts in a row, so the next one gets its second try.
+    if (run !== undefined && this.#inTime.includes(request)) run.timeouts = 0;
+    this.#remove(request);
   }
 
   /** Its wait is over. The server may go on with it, so the next wait is longer. */
   abandoned(request: Request): void {
-    this.ended(request);
-    const run = this.#unanswered.get(questionOf(request));
-    if (run !== undefined && this.overdue.every((each) => questionOf(each.request) !== questionOf(request)))
-      run.waits += 1;
+    this.#remove(request);
+    const run = this.#settledRun(request);
+    if (run !== undefined) run.waits += 1;
   }
 
   /** Call it before `ended`. @returns the overdue requests that this answer shows to be lost */
@@ -135,5 +136,18 @@ export class Slots<Request extends SlotRequest> {
     return request.slot === 'heartbeat'
       ? this.overdue.filter(({ timedOutAt }) => timedOutAt >= run.firstSentAt)
       : same;
+  }
+
+  #remove(request: Request): void {
+    this.#inTime = this.#inTime.filter((each) => each !== request);
+    if (this.overdue.length > 0) this.overdue = this.overdue.filter((each) => each.request !== request);
+  }
+
+  /** What has happened to a question, unless one of its requests is still overdue. */
+  #settledRun(request: Request): Unanswered | undefined {
+    if (this.#unanswered.size === 0) return undefined;
+    const question = questionOf(request);
+    const isOverdue = this.overdue.some((each) => questionOf(each.request) === question);
+    return isOverdue ? undefined : this.#unanswered.get(question);
   }
 }

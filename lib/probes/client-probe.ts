@@ -66,7 +66,7 @@ const tryOnce = async (request: ClientRequest, attempt: Attempt): Promise<Client
   const isPaused = outcome === 'denied' && (kind === 'handshake' || faultIn(error) !== 'certificate-expired');
   if (isPaused)
     attempts.refused(name, { kind, error, status: result.isLoginRefused ? 401 : null }, clock.mono());
-  else if (outcome === 'ok' || outcome === 'failed') attempts.accepted(name);
+  else if (outcome === 'ok' || outcome === 'failed') attempts.accepted(name, outcome === 'failed');
   return result;
 };
 

@@ -12,7 +12,7 @@ import type { Caller } from './waits.ts';
 export interface Attempts extends Pick<Refusals, 'refused' | 'reset'> {
   /** The refusal that stands in place of a request; null: send it now. */
   standing(request: string, at: Ms, caller?: Caller): Refusal | null;
-  accepted(request: string): void;
+  accepted(request: string, hasFailed?: boolean): void;
 }
 
 /**
@@ -46,8 +46,8 @@ export class Gate {
         caller?.onHold?.(hold, () => own().endWaits((each) => each === request));
         return held.refusal;
       },
-      accepted: (request) => {
-        if (own().accepted(request) !== 'handshake') return;
+      accepted: (...accepted) => {
+        if (own().accepted(...accepted) !== 'handshake') return;
         // Handshakes depend on the server, such as on its certificate, so those of other logins may work again.
         for (const [other, refusals] of this.#refusals)
           if (other.startsWith(`${address} `)) refusals.endWaits((_request, kind) => kind === 'handshake');

@@ -36,7 +36,7 @@ const newRun = (): Run => ({ waits: -1, lastAt: -Infinity });
  * address. All these requests have the same login, and go by any name that tells them apart. Times are monotonic.
  */
 export class Refusals {
-  /** By request: whether others were refused at that time. */
+  /** By request: whether others were refused when it last worked. */
   readonly #accepted = new Map<string, boolean>();
   /** By request, the one that has waited longest first. */
   readonly #refused = new Map<string, Refused>();
@@ -64,10 +64,13 @@ export class Refusals {
     return null;
   }
 
-  /** @returns the kind of refusal that has ended with this */
-  accepted(request: string): Wait | undefined {
+  /**
+   * @param hasFailed it wasn't refused, but may have failed before the server looked at its login
+   * @returns the kind of refusal that has ended with this
+   */
+  accepted(request: string, hasFailed = false): Wait | undefined {
     const before = this.#refused.get(request);
-    this.#accepted.set(request, this.#refused.size > 0);
+    this.#accepted.set(request, hasFailed ? this.#accepted.get(request) === true : this.#refused.size > 0);
     this.#hasWorked.add(request);
     this.#refused.delete(request);
     // The others may work again, too.

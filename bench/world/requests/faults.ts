@@ -12,8 +12,8 @@ export interface Fault {
   readonly heal?: () => void;
   /** The longest wait that it may leave behind, as the manual states it. */
   readonly waitMs: Ms;
-  /** The same together with one of these other faults. */
-  readonly longerWait?: { readonly with: readonly string[]; readonly ms: Ms };
+  /** The same together with another fault, by its kind. */
+  readonly waitWith?: Readonly<Record<string, Ms>>;
   /** Critical alerts that are no false pages, by rule and subject. Absent: all are false. */
   readonly excuses?: RegExp;
   /** Clients suffer, so somebody must be paged. */
@@ -55,8 +55,8 @@ const hang = (
     text: `${endpoints.join(' ')} at ${names(servers)}, ${isAnswered ? 'answered late' : 'never answered'}`,
     heal: interfere(servers, ({ endpoint }) => (endpoints.includes(endpoint) ? 'hangs' : null), isAnswered),
     waitMs: isAnswered ? 0 : ms,
-    // The late answer never arrives then.
-    longerWait: { with: ['forgotten', 'swallowed'], ms },
+    // The late answer never arrives then, or the one request after the wait is the swallowed one.
+    waitWith: { forgotten: ms, swallowed: isAnswered ? ms : 2 * ms },
   };
 };
 
@@ -97,7 +97,7 @@ export const FAULTS = {
       heal: interfere(servers, ({ endpoint }) => (endpoints.includes(endpoint) ? status : null)),
       waitMs: 30_000,
       // A monitor that starts meanwhile can't know that the endpoint was ever there.
-      ...(status === 404 && { longerWait: { with: ['restart'], ms: 300_000 } }),
+      ...(status === 404 && { waitWith: { restart: 300_000 } }),
       hides: true,
       ...((looksReal || blinds) && { excuses: looksReal ? ANY : /^ClusterUnknown/ }),
     };
@@ -111,7 +111,10 @@ export const FAULTS = {
       // The wait doubles, and a request may have to let another go first.
       waitMs: isReloaded ? 0 : 4 * lastsMs,
       // A login without an answer may have failed, so it uses up the one try that a reload grants.
-      longerWait: { with: ['swallowed', 'frozen', 'clients hang', 'endpoint hangs'], ms: 4 * lastsMs },
+      waitWith: Object.fromEntries(
+        ['swallowed', 'frozen', 'clients hang', 'endpoint hangs'].map((kind) => [kind, 4 * lastsMs]),
+      ),
+      ...(isReloaded && { endsWaits: true }),
       hides: true,
       excuses: service.system === 'check' ? ANY : /^ClusterUnknown/,
     };

@@ -18,6 +18,9 @@ const SEEDS = {
   'a service hangs for over a minute': 456,
   'a member stays frozen for minutes': 79,
   'an endpoint hangs for minutes': 18,
+  'a member freezes while the password is refused': 7720,
+  'the password is changed during an outage': 2890,
+  'one write is swallowed, long after writes hung and were then refused': 3643,
 };
 
 for (const [fault, seed] of Object.entries(SEEDS))

@@ -6,7 +6,7 @@ import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 
 import { ENDED_FLIGHT, repeatedFailure } from './probe-result.ts';
-import type { Prober } from './probe-result.ts';
+import type { Flight, Prober } from './probe-result.ts';
 
 /** How often a server is checked while its refusal fails the probe anyway. */
 const STAND_IN_MS: Ms = 5000;
@@ -30,6 +30,11 @@ export interface LoginPauseOptions {
 export const refusalByStatus = ({ status, error }: ProbeAnswer): Refusal | null =>
   refusalBy(status, error ?? `it answered ${status}`);
 
+const hadNoConnection = ({ outcome }: ProbeAnswer, flight: Flight): boolean =>
+  outcome === 'refused' ||
+  outcome === 'unreachable' ||
+  (outcome === 'timeout' && flight.hasReachedServer?.() === false);
+
 /**
  * Sends credentials that a server refuses ever more rarely. In between, its refusal stands as long as the server is
  * still there, which probes without credentials find out.
@@ -41,6 +46,8 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
   let standIn: Prober | null = null;
   /** When the server was last there. */
   let heardAt: Ms = -Infinity;
+  /** The last request got no connection. Such tries count against nobody, and only they can show that the server is gone. */
+  let isUnreached = false;
   const closeStandIn = (): void => {
     standIn?.close();
     standIn = null;
@@ -54,17 +61,28 @@ export const withLoginPause = (prober: Prober, options: LoginPauseOptions): Prob
   };
   return {
     probe: (fresh, done) => {
-      const standing = attempts.standing(request, clock.mono(), options.caller);
+      const standing =
+        isUnreached && options.standIn === null
+          ? null
+          : attempts.standing(request, clock.mono(), options.caller);
       if (standing === null) {
         closeStandIn();
+        let flight = ENDED_FLIGHT;
         // The connection may have been lost during the wait, and there is only this one try.
-        return prober.probe(fresh || refused !== null, (answer) => {
+        flight = prober.probe(fresh || refused !== null, (answer) => {
+          isUnreached = hadNoConnection(answer, flight);
           note(answer);
           done(answer);
         });
+        return flight;
       }
       const { outcome, error, status, body } =
-        refused ?? repeatedFailure(clock, standing.error, standing.status ?? 401);
+        refused ??
+        repeatedFailure(
+          clock,
+          standing.error,
+          standing.status ?? (standing.kind === 'handshake' ? null : 401),
+        );
       const isHeartbeat = outcome === 'ok';
       const isDue = isHeartbeat || fresh || clock.mono() - heardAt >= STAND_IN_MS;
       if (options.standIn === null || !isDue) {

@@ -93,7 +93,7 @@ export const messageOf = (error: unknown): string => {
   if (parts !== null) return `${parts[1]}${parts[2] === undefined ? '' : ` (${parts[2]})`}`;
   return text.replace(
     /; if the root CA is installed locally.*$/,
-    '; does ca_file name the authority that signed it?',
+    '; check that ca_file names the authority that signed it',
   );
 };
 

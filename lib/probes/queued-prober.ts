@@ -141,7 +141,11 @@ export class QueuedProber implements Prober, Flight {
     request.queue.end(request, isAnswered);
     if (!isAwaited) return queueMicrotask(() => request.connection?.close()); // it is still handling this answer
     this.#answeredAt = isAnswered ? Math.max(answer.monoAt, request.queue.slots.lostAt) : null;
-    request.done(answer);
+    // A request that is still overdue is more recent than the refusal that this repeats.
+    const isOutdated =
+      isRepeated && request.queue.slots.overdue.some((each) => each.request.name === request.name);
+    if (isOutdated) this.#hold(request, request.name);
+    else request.done(answer);
   }
 
   #keep(request: Request, sentAt: Ms): void {

@@ -94,7 +94,10 @@ export const createEnrich = ({ projection, externalUrl, naming, render }: Enrich
         isOfCondition || node.flags.includes('flapping')
           ? conditionCause(node)
           : (placeCauseOf(node, now) ?? nodeCause(node, clusters));
-      const impact = clusters.map(impactSentence);
+      // A crash is known at once, and the verdict on its cluster a moment later.
+      const impact = clusters
+        .filter(({ level }) => node.state !== 'down' || level !== 'healthy')
+        .map(impactSentence);
       // The verdict on a check would repeat the summary, which has its name.
       const isNamedAsCheck =
         titleIn(naming().titles, 'node', node.id) !== undefined &&

@@ -21,10 +21,14 @@ const startStore = ({ address }: Member, folder: string): string => {
   return `${host}:2379`;
 };
 
+let clusters = 0;
+
 /** PostgreSQL wants TLS and a password, and the REST API a client certificate. */
 export const secured: Secured = ({ folder, ca, cert, key }) => {
   const clientCert = `${folder}/client.pem`;
   let store: string | undefined;
+  /** A member that founds its own cluster shares the store, and would rejoin under the same name. */
+  const scope = `db${(clusters += 1)}`;
   const primaryOf = (at: readonly Member[]): string =>
     `host=${at.map(({ address }) => address).join()} connect_timeout=2 user=postgres password=s sslmode=verify-ca sslrootcert=${ca} target_session_attrs=read-write`;
   const psql = (at: readonly Member[], sql: string): Promise<string> =>
@@ -50,6 +54,7 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
       const { restapi, postgresql, ...plain } = settingsOf(member, [store]);
       const settings = {
         ...plain,
+        scope,
         restapi: { ...restapi, ...files, cafile: ca, verify_client: 'required' },
         ctl: { ...files, cacert: ca },
         postgresql: {

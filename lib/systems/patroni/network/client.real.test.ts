@@ -198,7 +198,7 @@ void describe('PostgreSQL as its clients use it', { skip: NO_POSTGRES }, () => {
   });
 });
 
-test('a server that never answers gets one write at a time', async (t) => {
+test('a server that never answers gets a second try of a write, and no third', async (t) => {
   const sockets: Socket[] = [];
   const server = createServer((socket) => sockets.push(socket)).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -211,8 +211,8 @@ test('a server that never answers gets one write at a time', async (t) => {
   const write = () =>
     checkOnce({ system: 'patroni', port, write: { ...WRITE, timeoutMs: 500 } }, systemClock, connector);
   while (sockets.length === 0) await write();
-  assert.equal((await write()).outcome, 'unreachable');
-  assert.equal(sockets.length, 1);
+  for (let i = 0; i < 4; i += 1) assert.equal((await write()).outcome, 'unreachable');
+  assert.equal(sockets.length, 2);
 });
 
 test('a blocked address gets no connection', async () => {

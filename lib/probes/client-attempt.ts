@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 
+import { ExpectedError } from '#lib/model/expected-error.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -32,7 +33,7 @@ export type ClientRequest = (attempt: Attempt) => Promise<Partial<ClientResult>>
 type Failure = Exclude<ClientResult['outcome'], 'ok'>;
 
 /** Its text should be the same each time, since it becomes part of the verdict. */
-export class ClientError extends Error {
+export class ClientError extends ExpectedError {
   readonly outcome: Failure;
   /** When to repeat a check that was denied. Undefined: as usual. */
   readonly wait: Wait | undefined;

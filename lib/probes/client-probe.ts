@@ -195,7 +195,7 @@ export const createClientProber = (
       );
       return {
         expire: () => {
-          stop.abort();
+          stop.abort(ENDED);
           setTimeout(() => land({ outcome: 'failed', did, error: NO_ANSWER }), WIND_UP_MS).unref();
         },
       };

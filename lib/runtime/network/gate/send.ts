@@ -1,3 +1,4 @@
+import { ExpectedError } from '#lib/model/expected-error.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { OpenRequest, QueuedRequest, RequestQueue } from './queue.ts';
@@ -11,7 +12,7 @@ export interface Kept extends Pick<OpenRequest, 'isUnreached'> {
 }
 
 /** A request has timed out, or was held back because the same one has. */
-export class TimedOut extends Error {
+export class TimedOut extends ExpectedError {
   readonly code = 'ETIMEDOUT';
   readonly isUnreached: boolean;
 

@@ -257,8 +257,8 @@ test('after our restart, a node that was down stays down without a new event unt
   const { run } = begin(probeResults, { past: before.past(), from: 60_000 });
   assert.deepEqual(run(50_000), [
     '60.0 monitor.started: Quorate started.',
-    '90.0 node.recovering: n3 is responding again.',
-    '92.0 node.up: n3 is up.',
+    '90.1 node.recovering: n3 is responding again.',
+    '92.1 node.up: n3 is up.',
   ]);
 });
 

@@ -120,6 +120,7 @@ export const createMonitor = ({
     memberReports,
     (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
     provenReads.has,
+    planning.leaderOf,
   );
   const readTimes = createReadTimes(groups);
   const held = createHeldRequests(nodes);

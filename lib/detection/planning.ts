@@ -1,5 +1,5 @@
 import type { Group } from '#lib/consensus/group.ts';
-import type { ClusterId } from '#lib/model/clusters/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { isAbsent } from '#lib/model/targets/probe.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
@@ -21,6 +21,8 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
   const without = new Set<string>();
   /** Keys of TCP checks whose server holds each connection against us. */
   let counted = new Set<string>();
+  /** The leaders that the current plan was made with. */
+  let leaders = new Map<ClusterId, NodeId | null>();
   const fallbacks = createFallbacks();
   const retirements = createRetirements();
   let isStale = false;
@@ -71,6 +73,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
     outdateAfter: (delayMs: Ms, at: Ms): void => {
       staleAt = Math.min(staleAt, at + delayMs);
     },
+    leaderOf: (cluster: ClusterId): NodeId | null => leaders.get(cluster) ?? null,
     /** The new plan; null: the previous one is still valid. */
     next: (
       groups: ReadonlyMap<ClusterId, Pick<Group, 'isPrimary' | 'status' | 'known' | 'memory'>>,
@@ -79,6 +82,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
       if (config === null || (!isStale && at < staleAt)) return null;
       staleAt = Infinity;
       isStale = false;
+      leaders = new Map(groups.entries().map(([id, group]) => [id, group.status()?.leader?.node ?? null]));
       const plan = planOf(retirements.removedFrom(config), {
         discovered,
         pushed: pushes.nodes(),
@@ -87,7 +91,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
         ownerOf,
         fallbackOf: fallbacks.of,
         found: (cluster) => found.get(cluster) ?? null,
-        leader: (cluster) => groups.get(cluster)?.status()?.leader?.node ?? null,
+        leader: (cluster) => leaders.get(cluster) ?? null,
         isPrimary: (cluster) => groups.get(cluster)?.isPrimary() === true,
         departed: (cluster) => groups.get(cluster)?.memory.departures.departed() ?? new Set(),
         known: (cluster, node) => groups.get(cluster)?.known(node) ?? {},

@@ -34,6 +34,7 @@ export const createClusterEvaluator = (
   reports: Pick<MemberReports, 'catchUp'>,
   stoppableIn: (group: Group, at: Ms) => readonly NodeId[] = () => [],
   isReadProven: (cluster: string, node: NodeId) => boolean = () => true,
+  plannedLeaderOf: (cluster: string) => NodeId | null = () => null,
 ) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
@@ -77,9 +78,14 @@ export const createClusterEvaluator = (
     output.effects().listed.push({ cluster: group.plan.id, members: listed, missing });
   };
 
-  /** @returns whether the group has a new leader that its probes follow */
-  const evaluate = (group: Group, at: Instant): boolean => {
-    const { members, leader } = group.status() ?? {};
+  /** Whether a group has another leader than the one that its probes follow. */
+  const hasOtherLeader = (group: Group): boolean => {
+    const leader = group.status()?.leader?.node ?? null;
+    return leader !== null && leader !== plannedLeaderOf(group.plan.id) && followsLeader(group.plan);
+  };
+
+  const evaluate = (group: Group, at: Instant): void => {
+    const members = group.status()?.members;
     const liveness = (node: NodeId): NodeLiveness => {
       const entry = registry.nodes.get(node);
       const isMaintained = entry?.decision.flags.includes('maintenance') === true;
@@ -132,18 +138,15 @@ export const createClusterEvaluator = (
     const areMeasuresNew = noteMeasures(group);
     if (drafts.length === 0) {
       if (areMeasuresNew) derivedMetrics.writeGroup(group);
-      return false;
+      return;
     }
     schedule.hurry(group, at.mono);
     for (const other of registry.groups.values())
       if (other.plan.dependsOn?.includes(group.plan.id) === true) registry.changed.add(other);
     // The roles and series of a plain group only depend on its members.
-    if (group.plan.system === 'heartbeats' && group.status()?.members === members) return false;
+    if (group.plan.system === 'heartbeats' && group.status()?.members === members) return;
     registry.refreshMemberships(group);
     derivedMetrics.writeGroup(group);
-    // A plan may have been made while the same leader was unknown.
-    const isBack = leader?.node === null && group.status()?.leader?.node != null;
-    return followsLeader(group.plan) && (isBack || drafts.some((draft) => draft.kind === 'leader.elected'));
   };
 
   /** Whether an observer has changed the state of a node since we lost our network. */
@@ -195,7 +198,10 @@ export const createClusterEvaluator = (
     }
     try {
       const wasPrimary = group.isPrimary();
-      return evaluate(group, at) || (group.plan.writeCheck !== undefined && group.isPrimary() !== wasPrimary);
+      evaluate(group, at);
+      return (
+        hasOtherLeader(group) || (group.plan.writeCheck !== undefined && group.isPrimary() !== wasPrimary)
+      );
     } catch (cause) {
       failed.add(group);
       failures.note({ cluster: group.plan.id, node: null, cause }, at);

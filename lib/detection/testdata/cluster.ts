@@ -38,21 +38,24 @@ const usual = ({ node, endpoint, url }: ProbeSpec): Result => {
 };
 
 /** A monitor in virtual time with an etcd `kv` that `n1` leads. Its probes get scripted results at once. */
-export const playCluster = (settings: object = {}, past: Past | null = null) => {
+export const playCluster = (settings: object = {}, past: Past | null = null, others: readonly object[] = []) => {
   const monitor = createMonitor({ name: 'm', boot: String(past?.lastAliveAt) });
   /** The probes whose wait was ended. */
   const released: string[] = [];
+  /** The probes that were requested out of turn. */
+  const requested = new Set<string>();
   let probes: readonly ProbeSpec[] = [];
   let now = past?.lastAliveAt ?? 0;
   const step = (input: Input): void => {
     const effects = monitor.step(input, { wall: now, mono: now });
     assert.deepEqual(effects.failures, []);
     probes = effects.probes ?? probes;
+    for (const { key } of effects.requests) requested.add(key);
     for (const { key, endsWait } of effects.requests) if (endsWait) released.push(key);
   };
   const configure = (more: object, numbers = [1, 2, 3]): void => {
     const members = numbers.map((i) => ({ node: `n${i}`, address: `127.0.0.1:${i}` }));
-    const loaded = loadConfig(JSON.stringify({ clusters: [{ name: 'kv', system: 'etcd', members, ...more }] }), 'q.yml');
+    const loaded = loadConfig(JSON.stringify({ clusters: [{ name: 'kv', system: 'etcd', members, ...more }, ...others] }), 'q.yml');
     assert.ok(loaded.ok, JSON.stringify(loaded));
     step({ kind: 'configured', config: loaded.config, discovered: new Map() });
   };
@@ -65,6 +68,7 @@ export const playCluster = (settings: object = {}, past: Past | null = null) => 
     configure,
     status,
     released,
+    requested,
     now: () => ({ wall: now, mono: now }),
     stall: (seconds: number): void => void (now += seconds * 1000),
     /** @param results by `node/endpoint`, endpoint or node @returns the level and the findings */

@@ -14,6 +14,16 @@ test('our own stall excuses the failures around it, but neither later ones nor a
   assert.equal(run(4, { write: HANGS }), 'lost, write-fails');
 });
 
+test('late ticks excuse no hanging writes, or a busy monitor would never report them', () => {
+  const { run, stall, status } = playCluster({ write_check: {} });
+  run(10);
+  for (let i = 0; i < 40; i += 1) {
+    run(0.05, { write: HANGS });
+    stall(0.45);
+  }
+  assert.equal(status().findings?.[0]?.kind, 'write-fails');
+});
+
 test('a write isn’t slow because we stalled while it was under way', () => {
   const { run, stall } = playCluster({ write_check: {} });
   const write = { ...checked({ outcome: 'ok', did: 'write', durationMs: 1500 }), rttMs: 1500 };

@@ -122,6 +122,23 @@ test('after a freeze of this process, missed probes are not made up for, and wai
   assert.equal(probes.counters.skipped, 5);
 });
 
+test('in a busy thread, a client check gets its round trips before it times out, and a heartbeat doesn’t wait', () => {
+  const target = { kind: 'client' } as ProbeSpec['target'];
+  const check = specOf('check', { target, intervalMs: 60_000, timeoutMs: 3000 });
+  const { run, freeze, log } = start(
+    [check, specOf('a', { intervalMs: 59_000, timeoutMs: 3000 })],
+    () => null,
+  );
+  for (let turn = 0; turn < 30; turn += 1) {
+    run(10);
+    freeze(490);
+  }
+  assert.deepEqual(
+    log().filter((line) => line.endsWith('timeout')),
+    ['3000 a timeout', '10500 check timeout'],
+  );
+});
+
 test('a new plan keeps the connections of unchanged endpoints, and drops what the others still respond', () => {
   const { run, log, probes } = start([specOf('a'), specOf('b'), specOf('c')], () => 100);
   run(50);

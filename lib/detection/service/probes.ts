@@ -75,7 +75,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
   const wheel = createWheel();
   const running = new Map<string, Running>();
   const cohorts = new WeakMap<Running, Cohort>();
-  const counters: ProbeCounters = { probes: 0, failed: 0, skipped: 0, late: 0 };
+  const counters: ProbeCounters = { probes: 0, failed: 0, skipped: 0, late: 0, turns: 0 };
   let due: readonly Timer[] = [];
   let hurryAt: Ms = 0;
   const admission = createAdmission();
@@ -205,6 +205,7 @@ export const createProbes = (options: ProbesOptions): Probes => {
     },
     isBehind: () => clock.mono() <= postponedUntil || waiting.values().some(({ isFailing }) => !isFailing),
     turn: () => {
+      counters.turns += 1;
       for (const entry of admission.turn(clock.mono())) extra(entry);
       for (const entry of Array.from(waiting)) if (hasFile(entry) && waiting.delete(entry)) extra(entry);
       probesBeforeTurn = counters.probes;

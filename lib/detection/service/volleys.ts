@@ -3,11 +3,12 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { hasFileFor, isOutOfFiles, reportNoFiles } from '#lib/runtime/file-reserve.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { Timer } from '#lib/runtime/wheel.ts';
+import { SLOT_MS, Timer } from '#lib/runtime/wheel.ts';
 import type { Wheel } from '#lib/runtime/wheel.ts';
 import type { Flight, Prober } from '#lib/systems/service/probers.ts';
 
 import type { Pace } from '../clusters/schedule.ts';
+import { TICK_MS } from '../self/self-monitoring.ts';
 import type { Admission } from './admission.ts';
 import { passOn, QUICK_MS } from './pace.ts';
 import type { createPlannedProber } from './planned-prober.ts';
@@ -19,6 +20,8 @@ export interface ProbeCounters {
   failed: number;
   skipped: number;
   late: number;
+  /** Those of the timer wheel. Responses are read at least once between two. */
+  turns: number;
 }
 
 export interface SendOptions {
@@ -36,6 +39,8 @@ export interface SendOptions {
 /** A timer that fires later means that this process stalled. */
 export const LATE_MS = 100;
 const DRAIN_MS = 100;
+/** A client check needs several round trips, and in a busy thread each takes a turn. It doesn't time out before it has had so many. */
+const CHECK_TURNS = 20;
 /**
  * A server that still responds after it has closed a connection may do so with every idle one. Then this isn't a sign that
  * it died, for this long.
@@ -163,10 +168,12 @@ export const createSend = (
     }
   };
 
-  /** A timer that waits for pending reads first if this process has stalled. */
-  const drainedTimer = (dueAt: () => Ms, work: () => void): Timer => {
+  /** A timer that waits for pending reads first if this process has stalled. @param turns how many must pass, too */
+  const drainedTimer = (dueAt: () => Ms, work: () => void, turns = 0): Timer => {
+    const dueTurn = counters.turns + turns;
     let isDrained = false;
     const timer = new Timer(() => {
+      if (counters.turns < dueTurn) return wheel.schedule(clock.mono() + SLOT_MS, timer);
       if (isDrained || clock.mono() - dueAt() <= LATE_MS) return work();
       isDrained = true;
       wheel.schedule(clock.mono() + DRAIN_MS, timer);
@@ -184,6 +191,9 @@ export const createSend = (
     const onDeadline = drainedTimer(
       () => sentAt + timeoutMs,
       () => eachOpen((_entry, flight) => flight.expire()),
+      entries.some(({ spec }) => spec.target.kind === 'client')
+        ? Math.min(CHECK_TURNS, timeoutMs / TICK_MS)
+        : 0,
     );
     const volley: Volley = { onDeadline, onLate: null, flights: entries.map(() => null), waiting: 0 };
     entries.forEach((entry, position) => {

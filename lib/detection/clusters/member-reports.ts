@@ -54,8 +54,11 @@ const hasSlowedReadFailed = ({ endpoint, calmMs }: ProbeSpec, answer: ProbeAnswe
 const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
   (rttMs ?? 0) > (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
 
-const isQuickWrite = ({ plan }: Group, { outcome, rttMs, awakeMs }: ProbeAnswer): boolean =>
-  outcome === 'ok' && (awakeMs ?? rttMs ?? 0) <= (plan.writeCheck?.slowMs ?? 0);
+/** Whether a write was quick, or failed as the verdict already says. */
+const isExpectedWrite = (group: Group, { outcome, rttMs, awakeMs }: ProbeAnswer): boolean =>
+  outcome === 'ok'
+    ? (awakeMs ?? rttMs ?? 0) <= (group.plan.writeCheck?.slowMs ?? 0)
+    : group.clients()?.write?.failure != null;
 
 /** @param onOtherNeeds called when other endpoints of a member can be requested, or other members are to be monitored */
 export const createMemberReports = (
@@ -107,12 +110,14 @@ export const createMemberReports = (
     // A thousand clusters make 200 writes a second, too many for an evaluation after each.
     const canWait =
       spec.endpoint !== WRITE_ENDPOINT ||
-      (isQuickWrite(group, answer) && schedule.canWait(group, answer.monoAt));
+      (isExpectedWrite(group, answer) && schedule.canWait(group, answer.monoAt));
     if (novelty === 'routine' && canWait) schedule.read(group, answer.monoAt);
     else changed.add(group);
     // That a member which is down fails its clients needs no confirmation.
     const isExplained = entry.decision.state === 'down' && spec.endpoint !== WRITE_ENDPOINT;
-    if (group.needsRepeat(spec) && !isExplained) output.request(spec.key, REPEAT_MS);
+    // A check that the gate holds back only repeats its failure, which a large fleet has no time for.
+    const isRedundant = answer.hold !== undefined && schedule.canWait(group, answer.monoAt);
+    if (group.needsRepeat(spec) && !isExplained && !isRedundant) output.request(spec.key, REPEAT_MS);
     else if (hasSlowedReadFailed(spec, answer)) output.request(spec.key, CLIENT_CHECK.calmMs);
     const { statement, later } = group.endpoints;
     const statements = statement === null ? [] : [statement, ...later];
@@ -188,9 +193,11 @@ export const createMemberReports = (
       if (answer.outcome === 'reset' && spec.isHeartbeatToo === true) entry.runtime.reset();
     },
     takeUnasked: (spec, at) => {
-      if (spec.reads !== null) groups.get(spec.job)?.memory.gaps.takeUnsent(spec, at);
-      // Its next turn may be far away.
-      if (spec.target.kind === 'client') output.request(spec.key, REPEAT_MS);
+      const group = groups.get(spec.job);
+      if (spec.reads !== null) group?.memory.gaps.takeUnsent(spec, at);
+      // A large fleet has no time for extra reads, but a slowed one may not be due again for hours.
+      const canWait = spec.calmMs !== undefined && group !== undefined && schedule.canWait(group, at);
+      if (spec.target.kind === 'client' && !canWait) output.request(spec.key, REPEAT_MS);
     },
     hurry,
     paceOf: (cluster, at) => {

@@ -46,8 +46,11 @@ const EVALUATION_MS = 100;
 const REPLAN_MS_PER_PROBE = 0.25;
 /** At a start, every cluster finds its leader. Frequent plans would take the time that the others need for that. */
 const FIRST_PLAN_MS_PER_PROBE = 1.5;
-/** Late ticks leave no spare time. They evaluate a cluster for so much delay, or probes would crowd out all verdicts. */
-const LATE_MS_PER_CLUSTER = 5;
+/**
+ * Late ticks leave no spare time. They evaluate a cluster for so much delay, or probes would crowd out all verdicts. It must
+ * be several times as long as an evaluation, or each tick would make the next one later.
+ */
+const LATE_MS_PER_CLUSTER = 15;
 const MAX_LATE_MS = 500;
 const FULL_EVALUATION_MS = 1000;
 /** Outcomes without any response. Every other outcome shows that the network works. */

@@ -141,8 +141,7 @@ export const createClusterEvaluator = (
       return;
     }
     schedule.hurry(group, at.mono);
-    for (const other of registry.groups.values())
-      if (other.plan.dependsOn?.includes(group.plan.id) === true) registry.changed.add(other);
+    for (const other of registry.dependentsOf(group.plan.id)) registry.changed.add(other);
     // The roles and series of a plain group only depend on its members.
     if (group.plan.system === 'heartbeats' && group.status()?.members === members) return;
     registry.refreshMemberships(group);

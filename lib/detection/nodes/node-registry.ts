@@ -39,6 +39,8 @@ export interface NodeRegistry {
   probed(key: string, index?: number): Probed | undefined;
   /** The nodes on a host. */
   onHost(host: string): readonly MonitoredNode[];
+  /** The groups that depend on a cluster. */
+  dependentsOf(cluster: string): readonly Group[];
   /** Groups that changed since their last evaluation. */
   readonly changed: Set<Group>;
   /** Updates the role and membership of a group's nodes from its current status. */
@@ -88,6 +90,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   const changed = new Set<Group>();
   let recalled: Projection | null = null;
   const historySteps = new TraceSteps(HISTORY);
+  let dependents: readonly Group[] = [];
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
   let due = new DueNodes([]);
   let deferral = new Deferral([], due);
@@ -188,6 +191,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
       return probed?.spec.key === key ? probed : byProbe.get(key);
     },
     onHost: (host) => byHost.get(host) ?? [],
+    dependentsOf: (cluster) => dependents.filter(({ plan }) => plan.dependsOn?.includes(cluster)),
     refreshMemberships,
     recall: (stored) => {
       recalled = stored;
@@ -224,6 +228,7 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
           for (const { node } of cluster.members) output.request(probeKey(id, node, endpoint), 1);
       }
       recalled = null;
+      dependents = [...groups.values().filter(({ plan: { dependsOn } }) => dependsOn !== undefined)];
       const groupsOf = Map.groupBy(
         groups.values().flatMap((group) => group.plan.members.map(({ node }) => ({ node, group }))),
         ({ node }) => node,

@@ -265,9 +265,7 @@ export const createGroup = (
     (isSameCheck ? before?.clientChecks : null) ??
     createClientChecks(plan.writeCheck, before === null ? restored : null, madeAt, plan.readIntervalMs);
   const ids = plan.members.map(({ node }) => node);
-  clientChecks.keep(ids);
-  metrics.keep(ids);
-  recovery.keep(ids);
+  for (const part of [clientChecks, departures, metrics, recovery]) part.keep(ids);
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const logins = createRefusedLogins(adapter, view.known);

@@ -5,8 +5,7 @@ import type { FieldValue } from '#lib/model/clusters/reading.ts';
 
 import { createDepartures } from './departures.ts';
 
-const make = () => {
-  const departures = createDepartures();
+const make = (departures = createDepartures()) => {
   return (at: number, node: string, fields: Readonly<Record<string, FieldValue>>): string[] => {
     const reading = { node, endpoint: 'members', sentAt: at, observedAt: at, error: null, isDenied: false };
     departures.take({ ...reading, fields });
@@ -28,4 +27,13 @@ test('a member that leaves is gone until the others list it again', () => {
   assert.deepEqual(take(60_000, 'db-2', { members: list('a', 'b'), left: ['a'] }), ['db-1'], 'it is leaving');
   assert.deepEqual(take(90_000_000, 'db-2', { members: list('b') }), ['db-1'], 'the group has forgotten it');
   assert.deepEqual(take(90_001_000, 'db-2', { members: list('a', 'b') }), []);
+});
+
+test('the name of a replaced member is forgotten, and that of one that has left isn’t', () => {
+  const departures = createDepartures();
+  const take = make(departures);
+  take(0, 'db-1', { memberId: 'a', left: ['a'] });
+  take(0, 'db-2', { memberId: 'b' });
+  departures.keep(['db-3']);
+  assert.deepEqual(take(1000, 'db-3', { left: ['a', 'b'] }), ['db-1', 'b']);
 });

@@ -10,6 +10,8 @@ export interface Departures {
   take(reading: Reading): void;
   /** Another set if anything has changed. */
   departed(): ReadonlySet<NodeId>;
+  /** Forgets the names of all other members, unless they have left. */
+  keep(members: readonly NodeId[]): void;
 }
 
 /** Some members hear of a departure later, and still list the one that left. */
@@ -34,5 +36,8 @@ export const createDepartures = (): Departures => {
       departed = new Set([...leftAt.keys()].map((name) => nodes.get(name) ?? toNodeId(name)));
     },
     departed: () => departed,
+    keep: (members) => {
+      for (const [name, node] of nodes) if (!members.includes(node) && !leftAt.has(name)) nodes.delete(name);
+    },
   };
 };

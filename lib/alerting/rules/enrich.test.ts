@@ -19,13 +19,13 @@ test('a node that is down isn’t announced with the verdict from before its cra
     state: 'firing',
     labels: { alertname: 'NodeDown', node: 'h:1' },
     annotations: { summary: 'h:1 is down.' },
-  } as Alert;
+  } as unknown as Alert;
   const summaryWith = (verdicts: typeof clusters) =>
     enrichInEnglish({
       projection: () => ({ nodes, clusters: verdicts }),
       externalUrl: () => '',
       naming: () => NO_NAMING,
-    })(alert, undefined).annotations.summary;
+    })(alert, null).annotations.summary;
 
   assert.equal(summaryWith(new Map([['web', before]])), 'h:1 is down.');
   assert.equal(summaryWith(clusters), 'h:1 is down. 1 of 3 nodes in web is down.');

@@ -228,7 +228,10 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
           for (const { node } of cluster.members) output.request(probeKey(id, node, endpoint), 1);
       }
       recalled = null;
-      dependents = [...groups.values().filter(({ plan: { dependsOn } }) => dependsOn !== undefined)];
+      dependents = groups
+        .values()
+        .filter(({ plan: { dependsOn } }) => dependsOn !== undefined)
+        .toArray();
       const groupsOf = Map.groupBy(
         groups.values().flatMap((group) => group.plan.members.map(({ node }) => ({ node, group }))),
         ({ node }) => node,

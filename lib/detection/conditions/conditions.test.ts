@@ -109,6 +109,21 @@ test('only a crash loop keeps a node that responds critical, and only until it h
   );
 });
 
+test('a node that fails again within half a minute is in a crash loop from its second outage', () => {
+  const job = warm();
+  const looping = [1, 2].map(() => {
+    job.run(5, REFUSED);
+    job.run(12);
+    return job.valueOf('quorate_node_crash_looping');
+  });
+  assert.deepEqual(looping, [undefined, 1]);
+  job.run(20);
+  assert.deepEqual(
+    [job.valueOf('quorate_node_crash_looping'), job.valueOf('quorate_node_unstable')],
+    [undefined, undefined],
+  );
+});
+
 test('the expiry of a certificate stays known while handshakes fail, but not once the node serves without one', () => {
   const job = playJob();
   job.run(20, { ...OK, expiries: { server: 30_000, client: null } });

@@ -28,6 +28,7 @@ export class Stability {
   #runsMs: readonly Ms[] = [];
   /** When it came back from its last failure; Infinity: it hasn't yet. */
   #backAt: Ms = -Infinity;
+  #heardAt: Ms = -Infinity;
   /** Whether its return from an outage may still be reported as a restart. */
   #mayReportRestart = false;
 
@@ -71,17 +72,17 @@ export class Stability {
   }
 
   heard(at: Ms): void {
+    this.#heardAt = at;
     this.#backAt = Math.min(this.#backAt, at);
     if (this.condition === null) return;
     if (at - this.#backAt >= Math.max(MIN_STABLE_MS, 2 * Math.max(this.#etaMs, ...this.#runsMs)))
       this.condition = null;
   }
 
-  /** Whether it is in a crash loop, and hasn't been back for long enough to be of any use. */
-  isLooping(at: Ms): boolean {
-    return (
-      this.condition?.kind === 'flapping' && this.#outages >= CRASH_LOOP && at - this.#backAt < MIN_STABLE_MS
-    );
+  /** Whether it has failed often or right after its return, and hasn't been back for long enough to be of any use. */
+  isLooping(): boolean {
+    const isLoop = this.#outages >= CRASH_LOOP || (this.#runsMs.at(-1) ?? Infinity) < MIN_STABLE_MS;
+    return this.condition?.kind === 'flapping' && isLoop && this.#heardAt - this.#backAt < MIN_STABLE_MS;
   }
 
   #endRun(at: Ms): Ms {

@@ -47,7 +47,7 @@ export const createDerivedMetrics = (
 ) => {
   const written = new Map<string, Written>();
   const writtenOf = (subject: string): Written => {
-    const last = written.get(subject) ?? { labelSets: [] };
+    const last = written.get(subject) ?? { labelSets: [], at: -Infinity };
     written.set(subject, last);
     return last;
   };
@@ -60,7 +60,9 @@ export const createDerivedMetrics = (
       stale = before.filter((labels) => !keys.has(labelsKey(labels)));
       last.labelSets = now;
     }
-    output.addSeries({ at: output.instant(), values, stale });
+    // An end with the timestamp of a value would end nothing.
+    last.at = Math.max(output.instant(), last.at + Number(stale.length > 0));
+    output.addSeries({ at: last.at, values, stale });
   };
   const batch = (subject: string, write: Write): void => {
     const last = writtenOf(subject);
@@ -98,7 +100,7 @@ export const createDerivedMetrics = (
         lastOutcome: last?.outcome ?? null,
         lastRttMs: last?.rttMs ?? null,
         expiries: entry.expiries,
-        isLooping: entry.runtime.conditions.stability.isLooping(at),
+        isLooping: entry.runtime.conditions.stability.isLooping(),
         skewMs: skewOf?.(entry, output.now()),
         isSecondary: entry.runtime.plan.isSecondary === true,
       };

@@ -26,6 +26,8 @@ export interface SeriesOut {
 /** The series last written for a node, for a cluster or for the monitor. Most write the same ones again. */
 export interface Written {
   labelSets: readonly Labels[];
+  /** The timestamp of their samples. */
+  at: number;
 }
 
 export interface NodeReadout {

@@ -27,7 +27,10 @@ export type SelectSeries = (
 ) => Promise<SeriesPoints[]>;
 
 /** All samples of this monitor: the head in memory, its journal, and sealed blocks on disk. */
-export interface Samples extends Pick<Head, 'appender' | 'scrapeAppender' | 'addedSince' | 'newRef'> {
+export interface Samples extends Pick<
+  Head,
+  'appender' | 'scrapeAppender' | 'addedSince' | 'newRef' | 'supersede'
+> {
   /**
    * Reads the store's files, which must exist. Nothing may be added or selected until it ends.
    * @param place where `head.db` is, if it has a stand-in
@@ -134,6 +137,7 @@ export const createSamples = (
     appender: head.appender,
     scrapeAppender: head.scrapeAppender,
     newRef: head.newRef,
+    supersede: head.supersede,
     addedSince: head.addedSince,
     *select(name, matching, from, to) {
       const found: SeriesPoints[] = [];

@@ -21,6 +21,8 @@ const ENTRIES_PER_SERIES = 6;
  */
 const ENDED_SERIES = 20_000;
 const ENDED_MS = 5 * 60_000;
+/** It is closed sooner if the series of removed targets need much of the room. */
+const CROWDED_MS = 10_000;
 const ENTRY_BYTES = 20;
 /** Limit for closed segments while the disk accepts no blocks. Beyond it, the oldest segment is lost. */
 const MAX_WAITING_ENTRIES = Math.min(400e6, MEMORY.workingBytes) / ENTRY_BYTES;
@@ -88,7 +90,9 @@ export const createSealing = (head: Head, commit: (disk: Disk) => Promise<void>,
   const rollWhenDue = (at: Ms): void => {
     segmentSince = Math.min(segmentSince ?? at, at); // the clock may have been set back
     const age = at - segmentSince;
-    const hasEnded = age >= ENDED_MS && head.ended >= ENDED_SERIES;
+    const hasEnded =
+      (age >= ENDED_MS && head.ended >= ENDED_SERIES) ||
+      (age >= CROWDED_MS && head.isCrowded && head.closed().length === 0);
     if (
       age < SEGMENT_MS &&
       head.entries < Math.max(SEGMENT_ENTRIES, ENTRIES_PER_SERIES * head.seriesCount) &&

@@ -9,6 +9,7 @@ import type { Head } from '../tsdb/head.ts';
 import { inOrder } from '../tsdb/merge.ts';
 import { SampleBuffer } from '../tsdb/sample-buffer.ts';
 import type { SeriesInfo } from '../tsdb/series-index.ts';
+import { readableSpan } from '../tsdb/superseded.ts';
 
 /** Of one series, the same as of a whole query: Prometheus's default `--query.max-samples`. */
 const MAX_SAMPLES = 50_000_000;
@@ -123,13 +124,14 @@ export class SeriesScan implements Disposable {
     for (; this.#series < infos.length; this.#series += 1, this.#block = 0) {
       const info = infos[this.#series];
       if (info === undefined) break;
-      while (this.#block < cursors.length) {
-        const wasSlow = cursors[this.#block++]?.read(info.ref, this.#span, buffer);
+      const span = readableSpan(info.ref, this.#span, this.#head.superseded);
+      while (span !== null && this.#block < cursors.length) {
+        const wasSlow = cursors[this.#block++]?.read(info.ref, span, buffer);
         if (buffer.length > this.#most) throw tooManySamples();
         if (wasSlow === true || this.#block % BLOCKS_BETWEEN_RESTS === 0) return false;
       }
       this.#ends[2 * this.#series] = buffer.length;
-      this.#head.read(info, this.#span, buffer);
+      if (span !== null) this.#head.read(info, span, buffer);
       this.#ends[2 * this.#series + 1] = buffer.length;
     }
     return true;

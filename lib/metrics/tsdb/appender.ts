@@ -150,6 +150,7 @@ const createServiceAppender = ({
       return null;
     }
     const ref = seriesOf(labels, null);
+    index.abandoned.delete(ref);
     index.assign(ref, writer);
     return ref;
   };
@@ -172,9 +173,12 @@ const createServiceAppender = ({
       const { open } = segments;
       for (const i of lost) index.assign((refs[i] ??= seriesOf(values[i]?.labels ?? {}, null)), writer);
       values.forEach(({ value, histogram }, i) => open.point(refs[i] ?? 0, at, histogram ?? value, false));
+      if (index.abandoned.size > 0) values.forEach((_value, i) => index.abandoned.delete(refs[i] ?? -1));
       for (const labels of stale) {
         const ref = find(labels, null);
-        if (ref !== null) open.point(ref, at, 0, true);
+        if (ref === null) continue;
+        open.point(ref, at, 0, true);
+        index.abandoned.add(ref);
       }
     },
     write: (series) => {
@@ -263,6 +267,7 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
     stamped.add(ref);
     if (!isInBounds(at, now())) return;
     const own = seriesOf(info.labels, null);
+    index.abandoned.delete(own);
     index.assign(own, clock);
     segments.open.point(own, at, value, false);
     tracked.add(ref);
@@ -323,7 +328,10 @@ const createScrapeAppender = (store: ScrapeStore, tracksTimestamps: boolean): Sc
     end: (at) => {
       const ordinal = tick(at, false);
       tracked.end(null, at);
-      for (const ref of index.onClock(clock)) finish(ref, ordinal);
+      for (const ref of index.onClock(clock)) {
+        finish(ref, ordinal);
+        index.abandoned.add(ref);
+      }
       running.delete(clock);
     },
   };

@@ -12,6 +12,7 @@ import { Segments } from './segments.ts';
 import type { Added, ClosedSegment, Taken } from './segments.ts';
 import { SeriesIndex } from './series-index.ts';
 import type { SeriesInfo, SeriesParts, StoredSeries } from './series-index.ts';
+import type { Superseded } from './superseded.ts';
 
 /** Recent samples in memory, stored as changes: unchanged values take no space. */
 export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'roll' | 'ended'> {
@@ -41,19 +42,24 @@ export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'r
   replay(changes: Changes, seq: number): void;
   /** Ends the replay. Targets get new clocks, so nothing continues on the old ones. */
   replayed(): void;
+  /** Stops reading the samples that earlier runs have after a time. Call it before any sample is added. */
+  supersede(until: Ms): void;
+  readonly superseded: Superseded | null;
   /** Closed segments whose blocks aren't on disk yet, oldest first. */
   closed(): readonly ClosedSegment[];
   /** How many of them were dropped so far. */
   readonly dropped: number;
   /**
    * Finds series that have nothing left in memory and won't get new samples: those on a clock once their target
-   * stops exposing them, others after an hour without samples. Their labels are then free for new series, but they
+   * stops exposing them, others once they were ended or after an hour without samples. Their labels are then free for new series, but they
    * can be read until `forget`. Yields them in parts, which may be empty, so that the caller can yield to the event
    * loop.
    * @param sealed the series of the segment that was just dropped
    */
   retire(at: Ms, sealed: Pick<RefSet, 'has'>): Iterable<readonly number[]>;
   forget(refs: readonly number[]): void;
+  /** Whether so many abandoned series wait for a block that they may soon take the room of live ones. */
+  readonly isCrowded: boolean;
   /** Changes in the open segment. */
   readonly entries: number;
   /** The oldest timestamp, or null if the head is empty. */
@@ -62,6 +68,9 @@ export interface Head extends Pick<Appenders, 'appender' | 'scrapeAppender' | 'r
   readonly lastAt: Ms | null;
 }
 
+/** Fewer series aren't worth a block. */
+const MIN_CROWD = 1000;
+
 export const createHead = (
   options: AppenderOptions = { now: () => 0, maxSeries: () => Number.POSITIVE_INFINITY },
 ): Head => {
@@ -69,6 +78,7 @@ export const createHead = (
   const segments = new Segments();
   const appenders = createAppenders(index, segments, options);
   const retirement = new Retirement(index, appenders.isInUse);
+  let superseded: Superseded | null = null;
   return {
     appender: appenders.appender,
     scrapeAppender: appenders.scrapeAppender,
@@ -93,6 +103,9 @@ export const createHead = (
     get entries() {
       return segments.open.entries;
     },
+    get isCrowded() {
+      return index.abandoned.size >= Math.max(MIN_CROWD, options.maxSeries() / 2);
+    },
     get ended() {
       return appenders.ended;
     },
@@ -103,6 +116,12 @@ export const createHead = (
     load: (stored, next) => index.load(stored, next),
     replay: (changes, seq) => segments.replay(changes, seq),
     replayed: () => segments.begin(),
+    supersede: (until) => {
+      superseded = { endRef: index.separateFormer(), until };
+    },
+    get superseded() {
+      return superseded;
+    },
     roll: () => {
       if (segments.open.firstAt !== null) appenders.roll();
     },

@@ -55,7 +55,7 @@ export class Retirement {
       if (info.clock === null) this.#idleSince.delete(info.ref);
       return false;
     }
-    if (info.clock !== null) return true;
+    if (info.clock !== null || this.#index.abandoned.has(info.ref)) return true;
     const before = wasSealed ? undefined : this.#idleSince.get(info.ref);
     const since = Math.min(before ?? at, at); // the clock may have been set back
     this.#idleSince.set(info.ref, since);

@@ -62,13 +62,15 @@ export class SeriesIndex {
   #next = { ref: 0, clock: 0 };
   /** The scraped series from before this start: how many are left, and the first reference after them. */
   readonly #former = { count: 0, end: 0 };
+  /** The series of targets that were removed, and those that a writer of this monitor has ended. */
+  readonly abandoned = new Set<number>();
 
   /**
-   * How many series count for a limit. Former ones leave memory with the first block, and until then their targets need
-   * room for as many new ones.
+   * How many series count for a limit. Former and abandoned ones leave memory with the next block, and until then those
+   * that replace them need room.
    */
   countFor(limit: number): number {
-    return this.size - Math.min(this.#former.count, limit);
+    return this.size - Math.min(this.#former.count + this.abandoned.size, limit);
   }
 
   get size(): number {
@@ -101,6 +103,12 @@ export class SeriesIndex {
     }
     this.#former.end = next.ref;
     this.#next = { ...next };
+  }
+
+  /** Makes all writers begin new series, as targets do anyway. @returns the first reference after the former ones */
+  separateFormer(): number {
+    for (const info of this.all()) if (info.clock === null) this.retire(info);
+    return this.#next.ref;
   }
 
   #add(info: SeriesInfo): void {
@@ -168,6 +176,7 @@ export class SeriesIndex {
       const info = this.#byRef.get(ref);
       if (info === undefined) continue;
       this.#byRef.delete(ref);
+      this.abandoned.delete(ref);
       if (ref < this.#former.end && info.clock !== null) this.#former.count -= 1;
       const name = info.labels.__name__ ?? '';
       const sameName = this.#byName.get(name);

@@ -1,8 +1,7 @@
-import { SEVERITIES } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { severityOf } from '../rules/severity-label.ts';
-import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
+import { escalatesAt, isWithheld } from './escalation.ts';
 import type { ResponseChecks } from './escalation.ts';
 import { isReportedIn, knowsFiring, latestDelivery, rangAt, reportedIn } from './notification-log.ts';
 import type { Delivery, NotificationLogEntry } from './notification-log.ts';
@@ -23,6 +22,8 @@ export interface Group {
    * firing, so it keeps them to report their end. They cause no other message.
    */
   readonly moved: Set<string>;
+  /** The ids of the alerts since the last flush that must be reported even if they end before the next. */
+  readonly untold: Set<string>;
   /** The list that contains only this group, shared by the alerts that are in no other. */
   readonly alone: readonly Group[];
 }
@@ -30,7 +31,15 @@ export interface Group {
 /** A group without alerts. */
 export const groupOf = (memory: NotificationLogEntry, route: Route): Group => {
   const alone: Group[] = [];
-  const group = { memory, isOffDuty: false, route, alerts: new Map(), moved: new Set<string>(), alone };
+  const group = {
+    memory,
+    isOffDuty: false,
+    route,
+    alerts: new Map(),
+    moved: new Set<string>(),
+    untold: new Set<string>(),
+    alone,
+  };
   alone.push(group);
   return group;
 };
@@ -52,12 +61,18 @@ export interface AlertChecks extends ResponseChecks {
   readonly isMaintained?: (alert: RoutedAlert, at: Ms) => boolean;
   /** Whether its rule notifies only at other times. That acts like a maintenance. */
   readonly isOutOfHours?: (alert: RoutedAlert, at: Ms) => boolean;
+  /** Whether its rule is one of the rule builder, and not one that was written for Prometheus. */
+  readonly isFromBuilder?: (alert: RoutedAlert) => boolean;
   /** Records what becomes of resolved alerts. */
   readonly resolutions?: Resolutions;
 }
 
 const isDeferred = (alert: RoutedAlert, { isMaintained, isOutOfHours }: AlertChecks, at: Ms): boolean =>
   isMaintained?.(alert, at) === true || isOutOfHours?.(alert, at) === true;
+
+/** Whether an alert is critical, and from a rule whose timing Alertmanager's semantics needn't decide. */
+export const isUrgent = (alert: RoutedAlert, { isFromBuilder }: AlertChecks): boolean =>
+  severityOf(alert.labels) === 'critical' && (alert.isBuiltin === true || isFromBuilder?.(alert) === true);
 
 /** How long after its first alert a group is due. */
 export const firstWaitMs = ({ groupWaitMs, escalateAfterMs = 0 }: Route): Ms =>
@@ -91,7 +106,9 @@ export const owed = (
   const lastDelivery = latestDelivery(group.memory);
   const firing = alerts.filter((alert) => alert.endsAt === null);
   const resolved = alerts.filter((alert) => alert.endsAt !== null);
-  const message = sendResolved ? alerts : firing;
+  const missed = resolved.filter(({ id }) => group.untold.has(id));
+  const message = sendResolved ? alerts : [...firing, ...missed];
+  if (missed.length > 0) return message;
   const own = firing.filter(({ id }) => !group.moved.has(id));
   if (lastDelivery === null) return own.length > 0 ? message : null;
   const [wasFiring, wasResolved] = [new Set(lastDelivery.firing), new Set(lastDelivery.resolved)];
@@ -102,9 +119,9 @@ export const owed = (
   return isDueAgain && own.some(({ id }) => acknowledgedUntil(id) <= at) ? message : null;
 };
 
-/** The alerts of a group that the next message reports, as far as it is due. An end is only news to those who heard of the start. */
+/** The alerts of a group that the next message reports, as far as it is due. An end is only news to those who heard of the start, or should have. */
 export const audibleIn = (
-  { route, alerts, memory }: Group,
+  { route, alerts, memory, untold }: Group,
   checks: AlertChecks,
   at: Ms,
 ): readonly RoutedAlert[] => {
@@ -114,7 +131,8 @@ export const audibleIn = (
   const isWanted = (alert: RoutedAlert): boolean =>
     alert.endsAt === null
       ? !isDeferred(alert, checks, at) && (known.has(alert.id) || !isWithheld(route, alert, checks, at))
-      : reported.has(alert.id);
+      : reported.has(alert.id) ||
+        (untold.has(alert.id) && !isDeferred(alert, checks, at) && !isWithheld(route, alert, checks, at));
   return [...alerts.values()].filter((alert) => isWanted(alert) && !checks.isMuted(alert, at));
 };
 
@@ -143,43 +161,15 @@ export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
   return escalations.reduce((first, each) => (each > at ? Math.min(first, each) : first), regular);
 };
 
-const rankOf = ({ labels }: RoutedAlert): number => SEVERITIES.indexOf(severityOf(labels));
-
-/** Whether a firing alert is the first with its `alertname` in the group, and none that fires there is more severe. */
-const isNewIn = (group: Group, alert: RoutedAlert): boolean =>
-  alert.endsAt === null &&
-  !group.alerts
-    .values()
-    .some(
-      (other) =>
-        other.labels.alertname === alert.labels.alertname ||
-        (other.endsAt === null && rankOf(other) > rankOf(alert)),
-    );
-
-/**
- * Whether a critical built-in alert says something that the group's last message didn't. An outage that ended before the
- * next `group_interval` would otherwise never be mentioned.
- */
-const isNewOutage = ({ alerts, memory }: Group, { isBuiltin, endsAt, labels }: RoutedAlert): boolean => {
-  if (isBuiltin !== true || endsAt !== null || severityOf(labels) !== 'critical') return false;
-  const isAlike = (id: string): boolean => {
-    const other = alerts.get(id)?.labels;
-    return other !== undefined && other.alertname === labels.alertname && other.cluster === labels.cluster;
-  };
-  return latestDelivery(memory)?.firing.some(isAlike) === false;
-};
-
-/**
- * Makes a group due earlier if an alert must not wait for the next `group_interval`: a new kind of alert in an incident, a new outage,
- * or one whose receiver hasn't been notified of anything, because it wasn't on call or nothing escalated.
- */
-export const hasten = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void => {
-  const { route, memory } = group;
-  const isFirst =
-    alert.endsAt === null && latestDelivery(memory) === null && isConditional(route, checks, at);
-  if (!isFirst && !(route.byIncident === true ? isNewIn(group, alert) : isNewOutage(group, alert))) return;
-  const dueAt = Math.max(at, alert.startsAt + firstWaitMs(route));
-  group.memory = { ...memory, nextFlushAt: Math.min(memory.nextFlushAt, dueAt) };
+/** Notes a critical alert of ours that no message has reported, so that the next one does even if it has ended by then. */
+export const noteUntold = (group: Group, alert: RoutedAlert, checks: AlertChecks): void => {
+  const { id, startsAt } = alert;
+  if (!isUrgent(alert, checks) || startsAt < (latestDelivery(group.memory)?.at ?? 0)) return;
+  const isHeld =
+    checks.isMuted(alert, startsAt) ||
+    isDeferred(alert, checks, startsAt) ||
+    isMutedAt(group.route, startsAt);
+  if (!isHeld && !isReportedIn(group.memory, id)) group.untold.add(id);
 };
 
 /** Whether the integration still has to be notified that an alert fires. */

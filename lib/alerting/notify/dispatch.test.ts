@@ -466,3 +466,98 @@ test('a group keeps its deduplication key when Quorate’s URL changes', () => {
   const [first, second] = throughEdits(['pagerduty', 'pagerduty']);
   assert.equal(second?.dedupKey, first?.dedupKey ?? assert.fail());
 });
+
+const CHECKS = { isMuted: () => false, acknowledgedUntil: () => 0, isOnCall: () => null };
+/** The alerts of a rule of the builder, unless the checks say otherwise. */
+const ofBuilder = (
+  sendResolved = true,
+  checks = {},
+  memories: NotificationLogEntry[] = [],
+  alerts: RoutedAlert[] = [],
+) =>
+  createDispatcher([route], new Map([['ops', receiverOf(sendResolved)]]), memories, alerts, 0, {
+    ...CHECKS,
+    isFromBuilder: () => true,
+    ...checks,
+  });
+const rated = (
+  id: string,
+  severity: string,
+  startsAt: number,
+  endsAt: number | null = null,
+): RoutedAlert => ({
+  ...alert(id, startsAt, endsAt),
+  changedAt: endsAt ?? startsAt,
+  labels: { alertname: 'A', severity, id },
+});
+const states = (notifications: readonly Notification[]) =>
+  notifications.map(({ alerts }) =>
+    alerts.map(({ id, endsAt }) => `${id} ${endsAt === null ? 'fires' : 'ended'}`),
+  );
+
+test('a rise in severity is sent at once, but a rule of Prometheus keeps the interval', () => {
+  for (const [isOwn, dueAt] of [
+    [true, 70],
+    [false, 130],
+  ] as const) {
+    const dispatcher = ofBuilder(true, { isFromBuilder: () => isOwn });
+    dispatcher.update(rated('w', 'warning', 0), 0);
+    deliver(dispatcher, 30);
+    dispatcher.update(rated('c', 'critical', 70), 70);
+    assert.deepEqual([dispatcher.isDue(dueAt - 1), dispatcher.isDue(dueAt)], [false, true]);
+  }
+});
+
+test('a built-in alert is sent at once if its node had a warning, and rises in a row share a message', () => {
+  const dispatcher = createDispatcher(
+    [{ ...route, groupBy: [] }],
+    new Map([['ops', receiverOf(true)]]),
+    [],
+    [],
+    0,
+  );
+  const fire = (alertname: string, node: string, at: number) => {
+    const labels = { alertname, node, severity: alertname === 'NodeDown' ? 'critical' : 'warning' };
+    dispatcher.update({ ...alert(`${alertname} ${node}`, at), labels, isBuiltin: true }, at);
+  };
+  fire('NodeDown', 'a', 0);
+  fire('NodeSuspect', 'b', 0);
+  fire('NodeSuspect', 'c', 0);
+  deliver(dispatcher, 30);
+  fire('NodeDown', 'b', 61);
+  assert.equal(deliver(dispatcher, 61).length, 1);
+  fire('NodeDown', 'c', 62);
+  assert.deepEqual([dispatcher.isDue(90), dispatcher.isDue(91)], [false, true]);
+});
+
+test('a critical alert of ours that ends before its first message is reported as ended, once', () => {
+  for (const sendResolved of [true, false]) {
+    const dispatcher = ofBuilder(sendResolved);
+    dispatcher.update(rated('c', 'critical', 0), 0);
+    dispatcher.update(rated('w', 'warning', 0), 0);
+    dispatcher.update(rated('c', 'critical', 0, 10), 10);
+    dispatcher.update(rated('w', 'warning', 0, 10), 10);
+    assert.deepEqual(states(deliver(dispatcher, 30)), [['c ended']]);
+    assert.deepEqual([deliver(dispatcher, 130), dispatcher.holds('c')], [[], false]);
+  }
+  assert.deepEqual(
+    states(deliver(ofBuilder(true, {}, [], [rated('c', 'critical', 0, 10)]), 30)),
+    [['c ended']],
+    'after a restart',
+  );
+});
+
+test('a short critical alert stays untold if a silence, a maintenance or an escalation would have withheld it', () => {
+  const during = (_alert: RoutedAlert, at: number) => at < 20;
+  for (const checks of [
+    { isMuted: during },
+    { isMaintained: during },
+    { isOutOfHours: during },
+    { isOnCall: () => false },
+  ]) {
+    const dispatcher = ofBuilder(true, checks);
+    dispatcher.update(rated('c', 'critical', 0), 0);
+    dispatcher.update(rated('c', 'critical', 0, 10), 10);
+    assert.deepEqual(deliver(dispatcher, 30), []);
+  }
+});

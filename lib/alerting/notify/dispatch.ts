@@ -5,10 +5,11 @@ import {
   deliveryOf,
   firstWaitMs,
   groupOf,
-  hasten,
   isDue,
+  isUrgent,
   nextFlushOf,
   noteResolutions,
+  noteUntold,
   owed,
   owes,
   resolutionIn,
@@ -19,6 +20,7 @@ import type { Decision } from './decision.ts';
 import { doubt, doubtNewIn, doubtInOthers } from './doubt.ts';
 import { createFormerGroups } from './former-groups.ts';
 import { createGroupIds } from './group-ids.ts';
+import { hasten } from './hasten.ts';
 import { incidentMessageOf } from './incident-message.ts';
 import type { IncidentMessage } from './incident-message.ts';
 import {
@@ -92,6 +94,7 @@ const createMemberships = () => {
   const letGo = (group: Group, alertId: string): void => {
     group.alerts.delete(alertId);
     group.moved.delete(alertId);
+    group.untold.delete(alertId);
     const [first, ...others] = (groupsOf.get(alertId) ?? []).filter((holder) => holder !== group);
     if (first === undefined) groupsOf.delete(alertId);
     else groupsOf.set(alertId, others.length === 0 ? first.alone : [first, ...others]);
@@ -183,7 +186,10 @@ export const createDispatcher = (
       if (isStored && knowsEnd(memoryBefore?.lastDelivery ?? null, alert)) continue;
       if (group === undefined) {
         const known = before.get(id);
-        if (known === undefined && alert.endsAt !== null) continue; // the integration was never notified that it fired
+        // A group isn't stored before its first message, which such an alert may still be waiting for.
+        const isBrief =
+          isStored && isUrgent(alert, checks) && (alert.endsAt ?? 0) < alert.startsAt + route.groupWaitMs;
+        if (known === undefined && alert.endsAt !== null && !isBrief) continue; // the integration was never notified that it fired
         before.delete(id);
         const isNew = known === undefined || known.keptUntil !== undefined;
         group = groupOf(
@@ -196,6 +202,7 @@ export const createDispatcher = (
       }
       hasten(group, alert, checks, now);
       hold(group, alert);
+      if (alert.endsAt === null || isStored) noteUntold(group, alert, checks);
       if (alert.endsAt !== null)
         checks.resolutions?.note(alert.id, id, resolutionIn(group, alert, checks, now));
     }
@@ -223,6 +230,7 @@ export const createDispatcher = (
         : [{ key: notificationKey(group.memory, message), group: group.memory, at: now, alerts: message }];
     noteResolutions(group, notifications[0], integration?.sendResolved === true, checks, now);
     const lastDelivery = deliveryOf(group, audible, now);
+    group.untold.clear();
     group.isOffDuty = checks.isOnCall(receiver, now) === false;
     group.memory = {
       ...group.memory,

@@ -1,3 +1,4 @@
+import { RESOLVED_REASON } from '#lib/model/alerts/rule-annotations.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
@@ -130,8 +131,10 @@ const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): stri
     ),
     ...(annotations.check_url === undefined ? [] : [text(shorten(annotations.check_url, MAX_SENTENCE))]),
   ];
+  const reason = shorten(oneLine(annotations[RESOLVED_REASON]), MAX_SENTENCE);
   // Its description tells of a state that is over.
-  if (status === 'resolved') return `Resolved: ${parts.join(' · ')}`;
+  if (status === 'resolved')
+    return `Resolved: ${[...parts, ...(summary.includes(reason) ? [] : [text(reason)])].join(' · ')}`;
   if (!isSaid && detail.description > 0) parts.push(text(shorten(description, detail.description)));
   if (detail.hasRunbook) parts.push(runbookOf(annotations, markup));
   return parts.filter(Boolean).join(' · ');

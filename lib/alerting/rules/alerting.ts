@@ -1,7 +1,7 @@
 import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
-import { withoutSettings } from '#lib/model/alerts/rule-annotations.ts';
+import { RESOLVED_REASON, withoutSettings } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -30,8 +30,13 @@ export interface Templates {
   expand(name: string, text: string, data: TemplateData, at: Ms): Task<string>;
   /** The template of an annotation for the alert with these labels. Absent: as the rule has it. */
   readonly annotationOf?: (rule: Rule, annotation: string, text: string, data: TemplateData) => string;
-  /** The summary of an alert whose rule has none; null: it stays without. */
-  readonly summaryOf?: (rule: Rule, data: TemplateData) => string | null;
+  /**
+   * The summary of an alert whose rule has none; null: it stays without.
+   * @param reason why it has resolved; absent: it is active
+   */
+  readonly summaryOf?: (rule: Rule, data: TemplateData, reason?: string) => string | null;
+  /** A value with the unit of its rule. */
+  readonly valueText?: (rule: Rule, data: TemplateData) => string;
 }
 
 /** A state transition of an alert. `inactive` is the state before it became active and after it was removed. */
@@ -74,7 +79,24 @@ export type Doubt = (alert: Alert) => Task<'unknown' | 'unobserved' | 'worse' | 
 type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 
 /** A rule whose overrides may make it differ from series to series. */
-type VariedRule = Rule & { readonly variants?: Variants | null };
+type VariedRule = Rule & {
+  readonly variants?: Variants | null;
+  /** The alerts that began under a former name of the rule, by the id that they would have now. */
+  readonly renamed?: ReadonlyMap<string, Alert>;
+};
+
+const idOf = (rule: Rule, labels: Labels): string => `${rule.id}/${fingerprint(labels)}`;
+
+/** An active alert keeps its name. With another, it would be another alert, and the first would seem to have recovered. */
+const withRenamed = (rule: VariedRule, alerts: ReadonlyMap<string, Alert>): VariedRule => ({
+  ...rule,
+  renamed: new Map(
+    alerts
+      .values()
+      .filter(({ state, labels }) => state !== 'resolved' && (labels.alertname ?? rule.name) !== rule.name)
+      .map((alert) => [idOf(rule, { ...alert.labels, alertname: rule.name }), alert]),
+  ),
+});
 
 /** The labels and annotations of the alert that a rule has for a sample. */
 export function* activeOf(
@@ -99,9 +121,11 @@ export function* activeOf(
   });
   const annotations = yield* expand(withoutSettings(rule.annotations), templates.annotationOf);
   const summary = annotations.summary ? null : templates.summaryOf?.(rule, data);
+  const id = idOf(rule, labels);
+  const former = varied.renamed?.get(id);
   return {
-    id: `${rule.id}/${fingerprint(labels)}`,
-    labels,
+    id: former?.id ?? id,
+    labels: former?.labels ?? labels,
     annotations: summary == null ? annotations : { ...annotations, summary },
     value: sample.value,
   };
@@ -227,7 +251,7 @@ const transition = (before: Alert | null, after: Alert | null): AlertTransition[
  * @param observed null: the rule has neither a resolve condition nor a policy for missing data
  */
 export function* evaluateAlerts(
-  rule: VariedRule,
+  current: VariedRule,
   vector: readonly VectorSample[],
   before: ReadonlyMap<string, Alert>,
   at: Ms,
@@ -237,6 +261,7 @@ export function* evaluateAlerts(
   enrich: Enrich = (alert) => alert,
   doubt: Doubt | null = null,
 ): Task<AlertsEvaluated> {
+  const rule = withRenamed(current, before);
   const active = new Map<string, Active>();
   const failed = (error: string): AlertsEvaluated => ({
     alerts: before,
@@ -289,7 +314,7 @@ export function* evaluateAlerts(
   if (limit > 0 && count > limit)
     return {
       alerts: new Map(),
-      transitions: endAlerts(before, at),
+      transitions: endAlerts(before, at, 'Its rule has more alerts than its limit allows.'),
       touched: [],
       error: `exceeded limit of ${limit} with ${count} alerts`,
     };
@@ -300,10 +325,15 @@ export function* evaluateAlerts(
  * The transitions of a rule that is disabled, removed or over its limit: firing alerts resolve, pending ones are
  * removed.
  */
-export const endAlerts = (alerts: ReadonlyMap<string, Alert>, at: Ms): AlertTransition[] =>
+export const endAlerts = (
+  alerts: ReadonlyMap<string, Alert>,
+  at: Ms,
+  reason = 'Its rule was removed or turned off.',
+): AlertTransition[] =>
   [...alerts.values()].flatMap((alert): AlertTransition[] => {
     if (alert.state === 'pending') return transition(alert, null);
-    return transition(alert, { ...alert, state: 'resolved', resolvedAt: at, keptSince: null });
+    const annotations = { ...alert.annotations, [RESOLVED_REASON]: reason };
+    return transition(alert, { ...alert, annotations, state: 'resolved', resolvedAt: at, keptSince: null });
   });
 
 /**

@@ -34,6 +34,9 @@ const unfiltered = (expr: Expr): string | null => {
   return `(${printExpr(vector)}) ${printOperator({ ...expr, op: '+' })} (0 * (${printExpr(other)}))`;
 };
 
+/** PromQL for the series of a rule that have data, with their values; null: it compares nothing. */
+export const presentOf = (expr: string): string | null => unfiltered(parsePromql(expr));
+
 /** The comparison of an expression, without the conditions that `and` and `unless` add. */
 const comparisonOf = (expr: Expr): Expr => {
   if (expr.kind === 'paren') return comparisonOf(expr.expr);
@@ -58,7 +61,7 @@ export const conditionsOf = (expr: string, annotations: Labels): Conditions | nu
   if (missingData === null) throw new Error(`${MISSING_DATA} must be resolve, keep or alert`);
   const resolve = annotations[RESOLVE_WHEN] ?? null;
   if (resolve === null && missingData === 'resolve') return null;
-  const present = unfiltered(parsePromql(expr));
+  const present = presentOf(expr);
   if (present === null)
     throw new Error(
       'a resolve condition or a policy for missing data needs an expression that compares, such as load > 5',

@@ -61,15 +61,21 @@ const readingOf = (
   return `${shown}, not yet back ${directionOf(recovery.op) < 0 ? 'down' : 'up'} to ${thresholdText(recovery.threshold, unit, 'en')}`;
 };
 
-/** The summary of an alert whose rule has none: `Fullest disk on db-1: 91.2%, above 90%.` */
-export const defaultSummary = (rule: Rule, data: TemplateData, options: SummaryOptions): string => {
+/**
+ * The summary of an alert whose rule has none: `Fullest disk on db-1: 91.2%, above 90%.`
+ * @param reason why it has resolved, which takes the place of the value
+ */
+export const defaultSummary = (
+  rule: Rule,
+  data: TemplateData,
+  options: SummaryOptions,
+  reason?: string,
+): string => {
   const { title, subject } = quantityOf(rule);
   const signal =
     subject?.kind === 'signal' ? options.render(message(`builder.signal.${subject.signal}`)) : '';
   const what = title || signal.replace(/^./, (first) => first.toUpperCase()) || rule.name;
   const where = whereOf(rule, data.labels, options.named);
-  return `${what}${where === '' ? '' : ` on ${where}`}: ${readingOf(rule, data, options)}.`.replaceAll(
-    '\u00a0',
-    ' ',
-  );
+  const state = reason === undefined ? `: ${readingOf(rule, data, options)}.` : `. ${reason}`;
+  return `${what}${where === '' ? '' : ` on ${where}`}${state}`.replaceAll('\u00a0', ' ');
 };

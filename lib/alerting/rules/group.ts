@@ -1,3 +1,9 @@
+import {
+  CRITICAL_THRESHOLD,
+  MISSING_DATA,
+  RESOLVE_WHEN,
+  RESOLVED_REASON,
+} from '#lib/model/alerts/rule-annotations.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { criticalLevelOf } from '#lib/model/rules/levels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -7,13 +13,19 @@ import type { Task } from '#lib/model/task.ts';
 
 import { endAlerts, evaluateAlerts } from './alerting.ts';
 import type { AlertTransition, Doubt, Observed, Enrich, Templates } from './alerting.ts';
+import { declarationOf } from './builtin-rules.ts';
 import { conditionsOf } from './conditions.ts';
+import { WARM_UP_MS } from './inheritance.ts';
 import { withoutName } from './labelset.ts';
+import { createLostCheck } from './lost-series.ts';
+import type { Monitored } from './lost-series.ts';
 import { SampleCheck } from './missing-samples.ts';
 import type { Inheritance } from './missing-samples.ts';
 import { evaluateVariants } from './overrides/variants.ts';
 import type { Variants } from './overrides/variants.ts';
 import type { IsRepeat } from './repeats.ts';
+import { withReasons } from './resolved-reason.ts';
+import type { EndFacts } from './resolved-reason.ts';
 import { labelsWithin } from './rule.ts';
 import type { Alert, Rule, RuleGroup } from './rule.ts';
 import { alertSamples, endedSeries, recordSamples, seriesOf, vectorOf } from './series.ts';
@@ -49,7 +61,9 @@ export interface GroupSurroundings {
   readonly repeatsOf?: ((rule: Rule) => IsRepeat | null) | undefined;
   /** When Quorate started, or continued after a long pause; absent: long ago. */
   readonly runsSince?: Ms;
-  /** Absent: there are no other replicas. */
+  /** Absent: it isn't known, as in unit tests of rules. */
+  readonly monitored?: Monitored | undefined;
+  /** Absent: Quorate has never been stopped, and there are no other replicas. */
   readonly inheritance?: Inheritance | undefined;
   /** Absent: alerts don't wait for observers, as in unit tests of rules. */
   readonly sourcesOf?: Inheritance['sourcesOf'];
@@ -66,6 +80,8 @@ export interface RuleState {
   readonly series: SeriesSet;
   /** For a rule with `Conditions`: the series that had data, and what decided about the identity of its alerts. */
   readonly present?: { readonly identity: string; readonly series: SeriesSet } | undefined;
+  /** What decides which alerts the rule has, and its first evaluation after an edit of that; null: there was none. */
+  readonly definition?: { readonly text: string; readonly changedAt: Ms | null };
 }
 
 export const unevaluated: RuleState = {
@@ -95,9 +111,6 @@ interface Made {
   readonly present?: RuleState['present'];
 }
 
-/** Every target that is scraped often enough for queries has been scraped again after this time. */
-const WARM_UP_MS: Ms = 300_000;
-
 /** Evaluates the `Conditions` of an alerting rule; null: it has none. */
 function* observe(
   rule: Rule,
@@ -111,7 +124,7 @@ function* observe(
   const present = vectorOf(yield* query(conditions.present, at));
   const resolving = conditions.resolve === null ? null : vectorOf(yield* query(conditions.resolve, at));
   // Alerts that an edit of the rule leaves behind aren't missing.
-  const identity = JSON.stringify([conditions.present, rule.name, rule.labels]);
+  const identity = JSON.stringify([conditions.present, rule.labels]);
   const missingData =
     (before.present?.identity ?? identity) === identity ? conditions.missingData : 'resolve';
   const remembered = conditions.missingData === 'alert' ? present : [];
@@ -126,7 +139,7 @@ function* observe(
 const doubtOf = (
   rule: Rule,
   at: Ms,
-  { query, inheritance, sourcesOf, runsSince = -Infinity }: GroupSurroundings,
+  { query, inheritance, sourcesOf, monitored, runsSince = -Infinity }: GroupSurroundings,
 ): Doubt => {
   function* vectorAt(expr: string, when: Ms): Task<readonly VectorSample[]> {
     return vectorOf(yield* query(expr, when));
@@ -134,10 +147,12 @@ const doubtOf = (
   const isUnobserved = sourcesOf && createUnobservedCheck(rule, at, vectorAt, sourcesOf, inheritance);
   const check = inheritance && new SampleCheck(rule, at, vectorAt, inheritance);
   const isWorse = createWorseCheck(rule, at, vectorAt);
+  const isLost = monitored && declarationOf(rule) && createLostCheck(at, vectorAt, monitored);
   return function* doubt(alert) {
     if (isObserverAwaited(alert, at - runsSince)) return 'unobserved';
     if (isUnobserved !== undefined && (yield* isUnobserved(alert))) return 'unobserved';
     if (isWorse !== null && (yield* isWorse(alert))) return 'worse';
+    if (isLost !== undefined && (yield* isLost(alert))) return 'unobserved';
     return check !== undefined && (yield* check.lacksSamples(alert)) ? 'unknown' : null;
   };
 };
@@ -222,6 +237,26 @@ function* make(
   };
 }
 
+const definitionOf = (rule: Rule, { definition }: RuleState, at: Ms): Required<RuleState>['definition'] => {
+  const settings = [RESOLVE_WHEN, MISSING_DATA, CRITICAL_THRESHOLD].map((name) => rule.annotations[name]);
+  const text = JSON.stringify([rule.expr, rule.labels, settings, rule.overrides, rule.givenOverrides]);
+  return definition?.text === text ? definition : { text, changedAt: definition === undefined ? null : at };
+};
+
+/** Adds their reasons to the alerts that have just resolved. */
+function* explained(rule: Rule, made: Made, facts: EndFacts): Task<Made> {
+  const resolved = made.transitions.flatMap(({ alert, to }) =>
+    to === 'resolved' && !(RESOLVED_REASON in alert.annotations) ? alert : [],
+  );
+  if (resolved.length === 0) return made;
+  const byId = new Map((yield* withReasons(rule, resolved, facts)).map((alert) => [alert.id, alert]));
+  return {
+    ...made,
+    alerts: new Map([...made.alerts, ...byId]),
+    transitions: made.transitions.map((each) => ({ ...each, alert: byId.get(each.alert.id) ?? each.alert })),
+  };
+}
+
 /** @returns the error message if storing failed */
 const store = (
   rule: Rule,
@@ -249,7 +284,15 @@ function* evaluateRule(
 ): Task<Pick<Made, 'transitions' | 'touched'> & { readonly state: RuleState }> {
   const rule = { ...own, labels: labelsWithin(group, own) };
   const start = around.mono();
-  const made = yield* make(rule, group, before, at, around);
+  const definition = definitionOf(rule, before, at);
+  const made = yield* explained(rule, yield* make(rule, group, before, at, around), {
+    *query(expr) {
+      return vectorOf(yield* around.query(expr, at - group.queryOffsetMs));
+    },
+    templates: around.templates,
+    monitored: around.monitored,
+    isChanged: ({ id }) => definition.changedAt === (before.alerts.get(id)?.keptSince ?? at),
+  });
   const series = made.samples === null ? before.series : seriesOf(made.samples);
   const error =
     made.error ?? store(rule, made.samples, endedSeries(before.series, series), at, group, around);
@@ -261,6 +304,7 @@ function* evaluateRule(
     alerts: made.alerts,
     series,
     present: made.samples === null ? before.present : made.present,
+    definition,
   } as const;
   return { state, transitions: made.transitions, touched: made.touched };
 }

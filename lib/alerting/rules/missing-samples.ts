@@ -10,14 +10,16 @@ import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Alert, Rule } from './rule.ts';
 
 /**
- * Each replica has its own samples. When an expression no longer returns an alert, this tells a condition that has
- * ended from samples that this replica lacks: it is too young, they were pushed to another, or it can't scrape them.
+ * When an expression no longer returns an alert, this tells a condition that has ended from samples that Quorate lacks
+ * because it didn't run. A replica may also lack them because they were pushed to another, or it can't scrape them.
  */
 
-/** What a replica knows about the alerts that it continues. */
+/** What is known about the alerts that go on after a start, a pause or a takeover. */
 export interface Inheritance {
-  /** When it took them over. */
+  /** When that was. */
   readonly since: Ms;
+  /** Whether missing samples may be our own fault, so that they don't end an alert. */
+  readonly isInDoubt: (alert: Alert, at: Ms) => boolean;
   /** Whether an alert was active then. */
   readonly isInherited: (alert: Alert) => boolean;
   /** Whether its expression hasn't returned it since. */
@@ -135,6 +137,7 @@ export class SampleCheck {
 
   /** Whether the samples can't show that the condition of an active alert has ended. */
   *lacksSamples(alert: Alert): Task<boolean> {
+    if (!this.#inheritance.isInDoubt(alert, this.#at)) return false;
     if (this.#inheritance.isForeign?.(alert) === true) return true;
     const isUnconfirmed = this.#inheritance.isUnconfirmed(alert);
     if (alert.state === 'pending' && !isUnconfirmed) return false;

@@ -29,8 +29,10 @@ export const readable = (templates: Templates, options: SummaryOptions): Templat
     const titled = showsTitles(rule, annotation) ? titledTemplate(text, data.labels, options.named) : text;
     return annotation === 'summary' && UNIT in rule.annotations ? withUnit(titled, rule, data) : titled;
   },
-  summaryOf: (rule, data) =>
+  valueText: (rule, { labels, value }) =>
+    quantityText(value, options.termsOf(rule, labels).unit ?? '', 'en').replaceAll('\u00a0', ' '),
+  summaryOf: (rule, data, reason) =>
     rule.source === 'ui' || UNIT in rule.annotations || QUANTITY in rule.annotations
-      ? defaultSummary(rule, data, options)
+      ? defaultSummary(rule, data, options, reason)
       : null,
 });

@@ -1,3 +1,4 @@
+import { CRITICAL_THRESHOLD } from '#lib/model/alerts/rule-annotations.ts';
 import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -58,6 +59,11 @@ export interface Rule extends RuleDraft {
   /** They apply before its own `overrides`. */
   readonly givenOverrides?: readonly GivenOverride[];
 }
+
+/** Whether a rule was made in Quorate or has its critical threshold. Imported ones have a position. */
+export const isFromBuilder = (rule: Rule | null): boolean =>
+  rule !== null &&
+  ((rule.source === 'ui' && rule.position === undefined) || CRITICAL_THRESHOLD in rule.annotations);
 
 /**
  * The settings that a group applies to all of its rules (Prometheus documentation, "Recording rules":

@@ -85,7 +85,7 @@ export interface Alerting {
   refused(change: StateChange): Promise<void>;
   /**
    * Continues from the stored state.
-   * @param downMs how long no rules were evaluated
+   * @param downMs how long no rules were evaluated; negative: the clock was set back
    */
   restore(reader: StateReader, downMs: Ms): Promise<void>;
   /** Never rejects: a failure is reported as that of a task. */
@@ -113,7 +113,10 @@ export interface AlertingOptions {
   readonly history: () => HistoryReads;
   readonly projection: () => Projection;
   readonly naming: () => Naming;
+  /** For what rules record. */
   readonly appender: Appender;
+  /** For the series that built-in rules read, which recording rules must not crowd out. */
+  readonly ownAppender: Appender;
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
   /** Whether requests from other machines could arrive since the last call. */
@@ -166,6 +169,7 @@ const createSources = (
     duty,
     variantsOf: (rule) => variantsOf(rule, projection),
     repeatsOf: (rule) => repeatsOf(rule, projection),
+    monitored: projection,
     write: (values, stale, at) => appender.append({ at, values, stale }),
     afterEvaluation: ({ source, name }, at) =>
       source === 'builtin' && name === builtinRules.name
@@ -311,8 +315,9 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     example: expressions.example,
     receiverNames: () => new Set(receivers.service.list().map(({ draft }) => draft.name)),
   });
-  const heartbeat = createHeartbeat({ ...options, ...settings });
-  const watchdogs = createWatchdogs({ ...options, ...settings, versions: repositories.watchdogs });
+  const own = { ...options, ...settings, appender: options.ownAppender };
+  const heartbeat = createHeartbeat(own);
+  const watchdogs = createWatchdogs({ ...own, versions: repositories.watchdogs });
   const alertmanagers = createAlertmanagers({ ...options, ...settings, rules: manager });
 
   const edited = { ...options, ...settings, repositories, onChange: () => route() };
@@ -369,6 +374,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     restore: async (reader, downMs) => {
       await Promise.all([repositories.restore(reader), silences.restore(reader)]);
       if (!isStandby) await watchdogs.restore(reader, downMs);
+      if (!isStandby && downMs < 0) await silences.setBack(-downMs);
       files.restore();
       const alerts = isStandby ? [] : await notifications.restore(reader);
       route();

@@ -75,6 +75,16 @@ export const endedAt = (silence: SilenceDraft, at: Ms): SilenceDraft => ({
   ...(silence.reservation && { reservation: { ...silence.reservation, isReleased: true } }),
 });
 
+/**
+ * The silence after the clock was set back by some time. One that has begun keeps what is left of it, instead of beginning
+ * again in the future.
+ * @returns null if it needs no change
+ */
+export const setBack = (silence: SilenceDraft, backMs: Ms, at: Ms): SilenceDraft | null => {
+  if (silence.startsAt > at + backMs || silence.endsAt <= at) return null;
+  return { ...silence, startsAt: silence.startsAt - backMs, endsAt: silence.endsAt - backMs };
+};
+
 /** Whether a maintenance is past its end, and its nodes aren't known to be back. */
 export const isOverdue = ({ reservation, endsAt }: SilenceDraft, at: Ms): boolean =>
   reservation?.isReleased === false && at >= endsAt;

@@ -42,6 +42,9 @@ export const SETTINGS: readonly string[] = [
   CRITICAL_HOURS,
 ];
 
+/** Not a setting: Quorate adds it to an alert of a rule when that resolves, and says why. */
+export const RESOLVED_REASON = 'resolved_reason';
+
 /** The annotations that the alerts of a rule get. */
 export const withoutSettings = (annotations: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(annotations).filter(([name]) => !SETTINGS.includes(name)));

@@ -10,6 +10,7 @@ import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
 import { sentLabels } from '#lib/alerting/rules/cluster-label.ts';
+import { isFromBuilder } from '#lib/alerting/rules/rule.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
@@ -34,6 +35,7 @@ import type { Resolution } from '../resolutions.ts';
 import { createRoster } from '../rotation.ts';
 import type { RoutedAlert } from '../routed-alert.ts';
 import { isOutOfHours } from '../rule-hours.ts';
+import { alertUntil, entryUntil } from '../set-back.ts';
 import { createTreeDispatchers } from '../trees.ts';
 import type { TreeDispatchers } from '../trees.ts';
 import { RETRIED } from './attempts.ts';
@@ -97,8 +99,11 @@ const readInto = async (
   memories: Map<string, NotificationLogEntry>,
   alerts: Map<string, Alert>,
   reader: StateReader,
+  clock: Clock,
 ): Promise<Alert[]> => {
-  const [entries, stored] = await Promise.all([reader.groups(), reader.alerts()]);
+  const read = await Promise.all([reader.groups(), reader.alerts()]);
+  const entries = read[0].map((entry) => entryUntil(entry, clock.wall()));
+  const stored = read[1].map((alert) => alertUntil(alert, clock.wall()));
   memories.clear();
   alerts.clear();
   for (const memory of entries) memories.set(memory.id, memory);
@@ -221,7 +226,7 @@ export class Notifications {
    * @returns the stored alerts
    */
   async restore(reader: StateReader): Promise<Alert[]> {
-    this.#reload = () => readInto(this.#memories, this.#alerts, reader);
+    this.#reload = () => readInto(this.#memories, this.#alerts, reader, this.#options.clock);
     const stored = await this.#reload();
     this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
     for (const row of (await reader.recentOutbox(REMEMBERED_ROWS)).reverse()) this.#keep(row);
@@ -279,7 +284,7 @@ export class Notifications {
    * @param touched alerts that need no notification, but whose row changes
    */
   changeFor(transitions: readonly AlertTransition[], touched: readonly Alert[], at: Ms): StateChange {
-    const now = Math.min(at, this.#options.clock.wall()); // timestamps of the log never go back, but the clock may
+    const now = Math.min(at, this.#options.clock.wall()); // the log may be ahead of the clock
     const { put, remove } = rowsOf(
       transitions,
       touched,
@@ -428,6 +433,8 @@ export class Notifications {
         isMaintained: (alert, at) =>
           this.#options.isMaintained?.(this.#alerts.get(alert.id) ?? alert, at, alert.startsAt) === true,
         isOutOfHours: (alert, at) => this.#isOutOfHours(alert, at),
+        isFromBuilder: (alert) =>
+          isFromBuilder(this.#options.ruleOf?.(this.#alerts.get(alert.id) ?? alert) ?? null),
         resolutions: this.#resolutions,
         acknowledgedUntil: this.#options.acknowledgedUntil,
         isOnCall: (receiver, at) => this.#isOnCall(receiver, at),

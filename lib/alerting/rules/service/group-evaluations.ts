@@ -18,7 +18,7 @@ export interface GroupEvaluation {
 type Named = Pick<RuleGroup, 'file' | 'folder' | 'source' | 'name'>;
 
 /** Three series per group, named after those of Prometheus. The event log records which rules failed. */
-const LAST_AT = 'quorate_rule_group_last_evaluation_timestamp_seconds';
+export const LAST_AT = 'quorate_rule_group_last_evaluation_timestamp_seconds';
 const LAST_DURATION = 'quorate_rule_group_last_duration_seconds';
 const LAST_FAILED = 'quorate_rule_group_last_failed_rules';
 

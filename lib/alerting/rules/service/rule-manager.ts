@@ -16,6 +16,7 @@ import { evaluateGroup, retireRule, unevaluated } from '../group.ts';
 import type { GroupSurroundings, QueryFunc, RuleState } from '../group.ts';
 import { advanceBy } from '../holding.ts';
 import { createInheritance } from '../inheritance.ts';
+import type { Monitored } from '../lost-series.ts';
 import { sourcesIn } from '../rule.ts';
 import type { Alert, Rule, RuleGroup } from '../rule.ts';
 import { alertSamples, endedSeries, seriesOf } from '../series.ts';
@@ -40,6 +41,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly enrich?: Enrich;
   readonly variantsOf?: GroupSurroundings['variantsOf'];
   readonly repeatsOf?: GroupSurroundings['repeatsOf'];
+  readonly monitored?: () => Monitored;
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
   /** Runs after each evaluation of a group, in the same way. */
@@ -52,6 +54,8 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
 /** Prometheus's default for `--query.timeout`. */
 const QUERY_MS = 120_000;
 const QUIET_MS = 100;
+/** A longer time between two turns may leave a short range without samples. */
+const GAP_MS = 10_000;
 /** The timestamps of a change may be slightly ahead of the clock. */
 const AFTER_CHANGE_MS = 5;
 
@@ -101,14 +105,18 @@ export class RuleManager {
   /** Group ids by rule id. */
   readonly #groupOf = new Map<string, string>();
   readonly #evaluations = new Map<string, GroupEvaluation>();
-  readonly #inheritance: ReturnType<typeof createInheritance> | undefined;
+  readonly #inheritance: ReturnType<typeof createInheritance>;
   /** On a replica, the samples before this time may be those of a standby, or from before a freeze. */
   #actsSince: Ms = Number.NEGATIVE_INFINITY;
   #groups: readonly RuleGroup[] = [];
 
   constructor(options: RuleManagerOptions) {
     this.#options = options;
-    this.#inheritance = options.duty && createInheritance(options.clock.wall(), () => this.#rules.values());
+    this.#inheritance = createInheritance(
+      options.clock.wall(),
+      () => this.#rules.values(),
+      options.duty !== undefined,
+    );
     this.#rest = createWakeable(options.pause);
     this.#store = createTransitionStore(options);
     this.#schedule = createRuleSchedule(
@@ -138,7 +146,7 @@ export class RuleManager {
 
   /** Continues with alerts that weren't evaluated here. */
   adopt(alerts: readonly Alert[]): void {
-    this.#inheritance?.add(alerts);
+    this.#inheritance.add(alerts);
     for (const [id, list] of Map.groupBy(alerts, (alert) => alert.ruleId)) {
       const state = this.stateOf(id);
       const byId = new Map([...state.alerts, ...list.map((alert) => [alert.id, alert] as const)]);
@@ -171,7 +179,7 @@ export class RuleManager {
 
   /** Tells a replica whether another one has loaded other files. Call it regularly: it ends the alerts that were kept for that. */
   async compared(doFilesDiffer: boolean): Promise<void> {
-    this.#inheritance?.compared(doFilesDiffer);
+    this.#inheritance.compared(doFilesDiffer);
     await this.#retireGone(new Map());
   }
 
@@ -221,10 +229,14 @@ export class RuleManager {
   async run(signal: AbortSignal): Promise<void> {
     const { clock, duty } = this.#options;
     let wasQuiet = duty !== undefined;
+    let turnedAt = clock.wall();
     while (!signal.aborted) {
       const isQuiet = duty?.isStandby === false && duty.standing() === 'quiet';
-      // The clock may have been set back.
-      this.#actsSince = wasQuiet ? clock.wall() : Math.min(this.#actsSince, clock.wall());
+      const now = clock.wall();
+      // A replica always doubts missing samples, and begins a new term after a long pause.
+      if (duty === undefined && now - turnedAt > GAP_MS) this.#inheritance.resume(now, this.alerts());
+      turnedAt = now;
+      if (wasQuiet) this.#actsSince = now;
       wasQuiet = isQuiet;
       if (!isQuiet) this.#schedule.turn(signal);
       await this.#rest.pause(isQuiet ? QUIET_MS : this.#schedule.restMs(), signal);
@@ -242,7 +254,7 @@ export class RuleManager {
       const kept = new Map<string, Alert>();
       // Rules from the UI are the same on all replicas.
       for (const alert of before.get(id)?.source === 'ui' ? [] : state.alerts.values()) {
-        if (this.#inheritance?.isForeign(alert) !== true) continue;
+        if (!this.#inheritance.isForeign(alert)) continue;
         const next = {
           ...alert,
           ...advanceBy(alert, 'unknown', at, { forMs: 0, keepFiringForMs: 0 }, 'keep'),
@@ -288,6 +300,7 @@ export class RuleManager {
         variantsOf: this.#options.variantsOf,
         repeatsOf: this.#options.repeatsOf,
         inheritance: this.#inheritance,
+        monitored: this.#options.monitored?.(),
         sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),
       }),
@@ -306,7 +319,7 @@ export class RuleManager {
       made.rules,
     );
     for (const [id, { health, alerts }] of made.rules)
-      if (ours.has(id) && health === 'ok') this.#inheritance?.evaluated(alerts.values());
+      if (ours.has(id) && health === 'ok') this.#inheritance.evaluated(alerts.values());
     const failed = [...made.rules.values()].filter(({ health }) => health === 'err').length;
     this.#noteEvaluation(group, { at, durationMs: clock.mono() - began, failed });
     reportFailedRules({ ...group, rules: group.rules.filter(({ id }) => ours.has(id)) }, made.rules);

@@ -28,6 +28,7 @@ import {
   isOverdue,
   keepsPast,
   SILENCE_RETENTION_MS,
+  setBack,
   silenceState,
 } from '../silence.ts';
 import type { Silence, SilenceDraft } from '../silence.ts';
@@ -187,6 +188,21 @@ export class Silences {
   async restore(reader: Pick<StateReader, 'latest'>): Promise<void> {
     this.#silences.adopt(await reader.latest('silences'));
     this.#index();
+  }
+
+  /** Moves the silences that were given by a clock that has since been set back by this time. */
+  async setBack(backMs: Ms): Promise<void> {
+    await this.#options.log
+      .apply((at, event) => {
+        const silences = this.#silences.all().flatMap(({ id, draft, at: editedAt }) => {
+          const moved = editedAt > at ? setBack(draft, backMs, at) : null;
+          const edit = { id, change: 'edited', expected: null, actor: null } as const;
+          return moved === null ? [] : this.#silences.next({ ...edit, draft: moved }, at);
+        });
+        const events = silences.map(({ id, draft }) => event(editEvent('edited', id, draft)));
+        return { change: { silences, events }, result: undefined };
+      })
+      .catch(reportFailureOf('moving silences to the new time'));
   }
 
   adopt({ silences: versions = [] }: Pick<StateChange, 'silences'>): void {

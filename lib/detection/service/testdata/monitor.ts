@@ -15,6 +15,9 @@ import { emptyProjection } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
 import { createSamples } from '#lib/metrics/service/samples.ts';
+import type { Samples } from '#lib/metrics/service/samples.ts';
+import type { Appender } from '#lib/metrics/tsdb/appender.ts';
+import type { Clock } from '#lib/model/time.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
@@ -58,15 +61,23 @@ export const eventually = async (what: string, check: () => boolean | Promise<bo
 
 export const START = Date.parse('2026-03-01T00:00:00Z');
 
+/** What a test brings itself. Its samples are open. */
+interface OwnParts {
+  readonly clock: Clock;
+  readonly samples: Samples;
+  readonly appender: Appender;
+  readonly boot: string;
+}
+
 /** The alerting of a monitor on a data folder, with a clock that the test controls. */
-export const start = async (folder: string, config: Config, wall = START, downMs = 0) => {
-  const clock = { now: wall, wall: () => clock.now, mono: () => clock.now };
+export const start = async (folder: string, config: Config, wall = START, downMs = 0, own?: OwnParts) => {
+  const clock = { now: wall, wall: (): number => own?.clock.wall() ?? clock.now, mono: (): number => own?.clock.mono() ?? clock.now };
 const objects = await openObjects(folder);
   const writer = await openStateWriter(folder);
   const reader = openStateReader(folder);
-  const samples = createSamples(() => clock.now);
+  const samples = own?.samples ?? createSamples(() => clock.now);
   const scheduler = createScheduler(clock);
-  runSync(samples.open(folder));
+  if (own === undefined) runSync(samples.open(folder));
   const stopping = new AbortController();
   /** A test can have the store refuse changes. */
   const store = { refuses: (_change: StateChange): boolean => false, writesSamples: true };
@@ -74,7 +85,7 @@ const objects = await openObjects(folder);
   let projection = reduceAll(await reader.eventsAfter('0', 10_000), emptyProjection);
   const log = createStateLog({
     clock,
-    boot: `b${wall}`,
+    boot: own?.boot ?? `b${wall}`,
     monitor: 'm',
     signal: stopping.signal,
     commit: async (change) => {
@@ -106,7 +117,8 @@ remote: () => { throw new Error('this monitor has no metrics store'); },
     runner: createQueryRunner(clock, scheduler),
     history: () => createHistoryReads(reader),
     projection: () => projection,
-    appender: samples.appender(),
+    appender: own?.appender ?? samples.appender(),
+    ownAppender: samples.appender(),
     isListening: () => network.isUp,
     ownUrl: 'http://127.0.0.1:9320',
     config,

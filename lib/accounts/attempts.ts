@@ -15,7 +15,9 @@ export const createAttempts = (now: () => Ms) => {
      */
     start: (key: string, max: number): boolean => {
       const known = failures.get(key);
-      const current = known === undefined || known.until <= now() ? null : known;
+      // A window that ends too late is from before the clock was set back.
+      const current =
+        known === undefined || known.until <= now() || known.until > now() + WINDOW_MS ? null : known;
       if (current !== null && current.count >= max) return false;
       if (current === null) {
         failures.delete(key); // a new entry goes to the end

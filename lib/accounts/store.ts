@@ -157,9 +157,9 @@ export class Store {
   /** Records a use, to the minute. Uses alone are stored once an hour at most. */
   used(record: Session | Token): void {
     const at = this.#now();
-    if (record.lastUsedAt !== null && at - record.lastUsedAt < USE_MS) return;
+    if (record.lastUsedAt !== null && Math.abs(at - record.lastUsedAt) < USE_MS) return;
     const used = { ...record, lastUsedAt: at };
-    const isLazy = at - this.#usesSavedAt < SAVE_USES_MS;
+    const isLazy = Math.abs(at - this.#usesSavedAt) < SAVE_USES_MS;
     this.#objects.changeNow(() => ('user' in used ? this.#sessions.put(used) : this.#tokens.put(used)), {
       isLazy,
     });

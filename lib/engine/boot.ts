@@ -15,19 +15,20 @@ import { openDataFolder } from '#lib/data-folder/data-folder.ts';
 import { openMainStores } from '#lib/data-folder/main-stores.ts';
 import { openTargetCache } from '#lib/discovery/target-cache.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
-import { threadRestarted } from '#lib/events/main-event.ts';
+import { clockJumped, threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import { withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownReplicaUrl } from '#lib/replicas/config/replica-url.ts';
-import { systemClock } from '#lib/runtime/clock.ts';
+import { repeat, systemClock } from '#lib/runtime/clock.ts';
 import { compareOpenFiles } from '#lib/runtime/file-reserve.ts';
 import { applyFlags, ownOrigin } from '#lib/runtime/flags.ts';
 import { resolveDataFolder, VERSION } from '#lib/runtime/installation.ts';
 import { atAnyLevel } from '#lib/runtime/log/log.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { lowerPriority } from '#lib/runtime/priority.ts';
+import { CLOCK_MEMORY } from '#lib/runtime/shared-usage.ts';
 import { createThreadMetrics } from '#lib/runtime/thread-metrics.ts';
 import { createConfigManager, readConfig } from '#lib/settings/config-manager.ts';
 import type { ConfigManager } from '#lib/settings/config-manager.ts';
@@ -47,6 +48,7 @@ import { followPrometheus } from '#lib/targets/follow-prometheus.ts';
 import { pausedChecks } from '#lib/targets/paused-checks.ts';
 import { openTitles } from '#lib/titles/titles.ts';
 
+import { createClockSteps } from './clock-steps.ts';
 import { eraseSample } from './erase-sample.ts';
 import { importFormerFiles } from './former-files.ts';
 import { setEngine } from './handle.ts';
@@ -55,6 +57,7 @@ import { createThreads } from './threads.ts';
 import { ownTls } from './web-server.ts';
 import { reportUnconfigured } from './unconfigured.ts';
 
+const CLOCK_CHECK_MS = 1000;
 const MAINTAIN_MS = 2000;
 const STOP_ALL_MS = 2500;
 /** Requests leave the CPU to the threads that probe, scrape and write if it doesn't suffice for all. */
@@ -367,6 +370,18 @@ export const startEngine = async (
   announce(first.config.self.externalUrl);
   replicas.run(threads, onChange, stopping.signal);
   void sites.run(stopping.signal);
+  const followClock = createClockSteps({
+    memory: CLOCK_MEMORY,
+    mono: systemClock.mono,
+    troubles: () => dataFolder.troubles.list(),
+    restart: threads.restartDetection,
+    onStep: (stepMs) => {
+      console.warn(`quorate: the system clock was set by ${Math.round(stepMs / 1000)} s`);
+      record(clockJumped(stepMs));
+      configure();
+    },
+  });
+  void repeat(CLOCK_CHECK_MS, stopping.signal, followClock);
 
   return {
     started: threads.startTelemetry(),

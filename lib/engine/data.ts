@@ -1,4 +1,3 @@
-import { getHeapStatistics } from 'node:v8';
 import type { MessagePort } from 'node:worker_threads';
 
 import { seriesOfRemovedNodes } from '#lib/detection/service/removed-nodes.ts';
@@ -44,7 +43,6 @@ import { createPushKeys } from '#lib/alerting/receivers/service/push-keys.ts';
 import type { PushKeyPair } from '#lib/alerting/receivers/service/push-keys.ts';
 import { createResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
 import { createRuleMetrics } from '#lib/alerting/rules/service/rule-metrics.ts';
-import { createSamples } from '#lib/metrics/service/samples.ts';
 import type { Samples, SelectSeries } from '#lib/metrics/service/samples.ts';
 import { createScraping } from '#lib/metrics/service/scraping.ts';
 import type { ScrapingOptions } from '#lib/metrics/service/scraping.ts';
@@ -60,6 +58,7 @@ import type { Naming } from '#lib/model/titles.ts';
 
 import { reopenJsonLogs } from '#lib/runtime/json-log.ts';
 import { createDataMetrics } from '#lib/runtime/thread-metrics.ts';
+import { alertAppender, createStore, nodeAppender, supersedeAhead } from './data-samples.ts';
 import { createDataStorage } from './data-storage.ts';
 import type { DataStorage } from './data-storage.ts';
 import { ruleFileDigests } from './loaded-digests.ts';
@@ -91,10 +90,6 @@ export interface MainForData {
   compare(ruleFiles: Digests): Promise<boolean>;
 }
 
-/** A quarter of this thread's heap, at about 1 KB per series. */
-const MAX_SERIES = Math.floor(getHeapStatistics().heap_size_limit / 4 / 1024);
-/** The alert about the limit of series must not fail at that limit. */
-const TROUBLE_SERIES = 5000;
 const QUEUED_EVENTS = 5000;
 const IN_FLIGHT_MS = 500;
 const FOLLOW_RULES_MS = 2000;
@@ -102,14 +97,6 @@ const FOLLOW_RULES_MS = 2000;
 const assertLoaded = (isLoaded: boolean): void => {
   if (!isLoaded) throw Object.assign(new Error('storage is still loading'), { code: 'not-ready' });
 };
-
-const createStore = ({ wall }: Clock, limits: () => Config['storage']): Samples =>
-  createSamples(
-    wall,
-    () => limits().maxSeries ?? MAX_SERIES,
-    () => limits().maxExemplars,
-    () => limits().outOfOrderMs,
-  );
 
 interface Surroundings {
   readonly clock: Clock;
@@ -253,7 +240,8 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     history: () => history.remote(),
     projection: events.projection,
     naming: () => naming,
-    appender: samples.appender(),
+    appender: alertAppender(samples),
+    ownAppender: alertAppender(samples),
     duty: storage.duty,
     // Pings may go to a leader that an interim replica doesn't reach.
     isListening: () =>
@@ -280,10 +268,11 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     });
     if (recovered === null) return;
     const { reader, lastAliveAt, storedUntil } = recovered;
+    await supersedeAhead(samples, select, clock.wall());
     around.noteStoredUntil(storedUntil).catch(() => undefined); // only its answer can be late
     if (options.term !== undefined) await endRemovedNodes(options, samples, select, storage, clock);
     await repairAlertLog(log, events.projection(), await reader.alerts());
-    await alerting.restore(reader, lastAliveAt === null ? 0 : Math.max(0, clock.wall() - lastAliveAt));
+    await alerting.restore(reader, lastAliveAt === null ? 0 : clock.wall() - lastAliveAt);
     ready = true;
     await watch.restore();
     await canary.start(signal);
@@ -350,7 +339,8 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
   const readSeries = createSeriesReader(samples.selection);
   const watch = createWatchLink<Advice>({
     storage,
-    appender: samples.appender(),
+    now: clock.wall,
+    appender: nodeAppender(samples),
     // Incidents are evaluated before series are added, so that alerts raised by the series find theirs.
     onEvents: incidents.evaluate,
     onChanged: alerting.stateChanged,
@@ -378,7 +368,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         ...options,
         ...around,
         select,
-        appender: samples.appender(TROUBLE_SERIES),
+        appender: alertAppender(samples),
         receivers: alerting.receivers.list,
       };
       const sites = runSiteSeries(own, samples, signal);
@@ -394,7 +384,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         runSelfAlerts(own, signal),
         storage.duty?.isStandby === true
           ? Promise.resolve()
-          : runMaintenance(maintenance, samples.appender(TROUBLE_SERIES), signal),
+          : runMaintenance(maintenance, alertAppender(samples), signal),
         alerting.run(
           watch.firstSeries(signal).then(() => sites.first),
           signal,

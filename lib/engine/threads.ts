@@ -73,6 +73,8 @@ export interface Threads {
   watched(): WatchOptions['config'];
   /** Stops a thread for some work on its files. It starts again afterwards. */
   whileStopped<T>(thread: 'data' | 'telemetry', work: () => Promise<T>): Promise<T>;
+  /** Stops `watch` and `data` in good order, calls `between`, and resolves when they run again. */
+  restartDetection(between: () => void): Promise<void>;
   status(): ThreadStatus[];
   vitals(): ReadonlyMap<string, ThreadVitals>;
   /** Blocks a thread's event loop for some time. For tests only, behind an environment flag. */
@@ -90,6 +92,7 @@ const HUNG_MS = 20_000;
 const RESTORE_WAIT_MS = 60_000;
 /** A takeover doesn't wait longer for a `watch` that hangs. */
 const OBSERVATIONS_MS = 900;
+const STARTED_CHECK_MS = 100;
 
 export const createThreads = (options: ThreadsOptions): Threads => {
   const { folder, objects, monitor, ownUrl, config, discovered, signal } = options;
@@ -192,6 +195,9 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     if (name === 'telemetry') await onDemand?.wake();
     return threads.get(name);
   };
+  const whileStopped = async <T>(name: string, work: () => Promise<T>): Promise<T> =>
+    (await threadOf(name))?.whileStopped(PAUSE_MS, work) ??
+    Promise.reject(refusal('not-ready', `${name} is still starting`));
   const vitals = followVitals(ownVitals, threads, signal);
 
   const services = connectServices({
@@ -264,9 +270,12 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     },
     isTelemetryUnused: () => telemetry === null,
     eraser: serviceOf('sample', linkTo('store')),
-    whileStopped: async (name, work) =>
-      (await threadOf(name))?.whileStopped(PAUSE_MS, work) ??
-      Promise.reject(refusal('not-ready', `${name} is still starting`)),
+    whileStopped,
+    restartDetection: async (between) => {
+      await whileStopped('watch', () => whileStopped('data', async () => between()));
+      while (!signal.aborted && !['watch', 'data'].every((name) => threads.get(name)?.alive()))
+        await pause(STARTED_CHECK_MS, signal);
+    },
     status: () => [
       { name: 'main', alive: true, restarts: 0, loopDelayP99Ms: ownVitals().loopDelayP99Ms },
       ...THREADS.flatMap((name) => {

@@ -1,5 +1,7 @@
 import { systemClock } from '#lib/runtime/clock.ts';
 import { RARE_TASK, reportFailureOf } from '#lib/runtime/task-failures.ts';
+import { CLOCK_MEMORY } from '#lib/runtime/shared-usage.ts';
+import { createSteadyClock } from '#lib/runtime/steady-clock.ts';
 import { runThread } from '#lib/runtime/thread.ts';
 
 import { createWatch } from './watch.ts';
@@ -10,5 +12,5 @@ runThread<WatchOptions, MainForWatch>((options, signal, main) => {
     void main()
       .noteJobNodes(nodes)
       .catch(reportFailureOf('naming checks', RARE_TASK, signal));
-  return createWatch({ ...options, noteJobNodes }, systemClock, Math.random);
+  return createWatch({ ...options, noteJobNodes }, createSteadyClock(systemClock, CLOCK_MEMORY), Math.random);
 });

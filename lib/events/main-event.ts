@@ -1,5 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /** Something that the main thread did or observed. `watch` turns it into an event. */
 export interface MainEvent extends Omit<EventDraft, 'cluster'> {
@@ -15,6 +16,19 @@ export const threadRestarted = (thread: string, error: string): MainEvent => {
     node: null,
     title,
     detail: { ...title.params },
+    actor: null,
+  };
+};
+
+/** The system clock made a step, and the threads were started again with its new time. */
+export const clockJumped = (jumpMs: Ms): MainEvent => {
+  const title = message('monitor.clock-jump', { jumpMs });
+  return {
+    kind: 'monitor.clock-jump',
+    severity: 'warning',
+    node: null,
+    title,
+    detail: { jumpMs },
     actor: null,
   };
 };

@@ -6,6 +6,7 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { THREADS } from './loop-heartbeat.ts';
 import type { ThreadName } from './loop-heartbeat.ts';
 import { memoryPlan } from './memory-plan.ts';
+import { createClockMemory } from './steady-clock.ts';
 
 /** What the process may use of the machine, and how much all its threads use now. */
 
@@ -17,6 +18,7 @@ interface Shared {
   /** One for each resource and thread, so that what a dead thread held can be given back. */
   readonly counts: Int32Array;
   readonly trustedTime: BigInt64Array;
+  readonly clock: Float64Array;
   readonly thread: ThreadName;
 }
 
@@ -41,6 +43,7 @@ const shared: Shared = inherited ?? {
   },
   counts: new Int32Array(new SharedArrayBuffer(4 * RESOURCES.length * THREADS.length)),
   trustedTime: new BigInt64Array(new SharedArrayBuffer(BigInt64Array.BYTES_PER_ELEMENT)),
+  clock: createClockMemory(),
   thread: 'main',
 };
 setEnvironmentData(KEY, shared);
@@ -48,6 +51,8 @@ setEnvironmentData(KEY, shared);
 export const MACHINE = shared.limits;
 /** The memory of `trusted-time.ts`. It is here because it must exist before the first thread does. */
 export const TRUSTED_TIME = shared.trustedTime;
+/** The same for `steady-clock.ts`. */
+export const CLOCK_MEMORY = shared.clock;
 export const MEMORY = memoryPlan(MACHINE);
 
 const indexOf = (resource: Resource, thread: ThreadName): number =>

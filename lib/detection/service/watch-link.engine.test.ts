@@ -18,6 +18,7 @@ test('the stored state reaches the monitor although the first read of it fails',
   const unused = () => assert.fail();
   const watch = createWatchLink({
     storage: { events: { projection: () => emptyProjection }, append: unused, putPools: unused },
+    now: () => 0,
     appender: { append: unused },
     onEvents: unused,
     onChanged: unused,

@@ -27,6 +27,7 @@ export interface WatchLinkOptions {
     readonly events: { projection(): Projection };
     append(events: readonly NewEvent[]): Promise<void>;
   };
+  readonly now: () => Ms;
   readonly appender: Pick<Appender, 'append'>;
   /** Called when new events have taken effect, before the series that came with them are added. */
   readonly onEvents: () => Promise<void>;
@@ -47,12 +48,13 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
   const seriesCame = Promise.withResolvers<void>();
   /** Whether the series of delivered events may not have fit into their delivery. */
   let areSeriesOwed = false;
+  let deliveredAt: Ms | null = null;
   const inbox = createInbox((batch, refs) => {
     try {
       options.appender.append(batch, refs);
     } catch (cause) {
       // `watch` must get rid of its events even if there is no room for the series of new nodes.
-      taskFailed('storing the series of nodes', cause);
+      taskFailed('storing the series of new nodes, which get no alerts meanwhile', cause);
     }
   });
   const served: DataPeer = {
@@ -63,6 +65,7 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
       await storage.append(delivery.events);
       if (delivery.events.length > 0) await onEvents();
       inbox.take(delivery);
+      deliveredAt = options.now();
       if (delivery.events.length > 0 || areSeriesOwed) {
         areSeriesOwed = delivery.series.lists.length >= DELIVERY_BATCHES;
         options.onChanged();
@@ -77,7 +80,8 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
   const restore = async (): Promise<void> => {
     const recovered = options.recovered();
     if (recovered === null) return;
-    const { reader, lastAliveAt } = recovered;
+    const { reader } = recovered;
+    const lastAliveAt = deliveredAt ?? recovered.lastAliveAt; // `watch` alone may have been started again
     const projection = projectionToJson(storage.events.projection());
     hasRestoreFailed = false;
     await reader

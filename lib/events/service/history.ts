@@ -17,6 +17,7 @@ import type { StorePeer, StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
 import { createRecentLevels } from './recent-levels.ts';
 import type { ReadLevels } from './recent-levels.ts';
+import { eventsInOrder } from './set-back.ts';
 
 /** Reads of the past: the event log, and the projection at any point in time. */
 export interface HistoryReads extends StateReader {
@@ -33,7 +34,8 @@ export interface HistoryReads extends StateReader {
 const MAX_ALERT_EVENTS = 20_000;
 const ALERT_KINDS = EVENT_KINDS.filter((kind) => kind.startsWith('alert.'));
 
-export const createHistoryReads = (reader: StateReader): HistoryReads => {
+export const createHistoryReads = (stored: StateReader, now: () => Ms = Date.now): HistoryReads => {
+  const reader = { ...stored, eventsUntil: eventsInOrder(stored, now) };
   const start = async (at: Ms): Promise<{ projection: Projection; id: string }> => {
     const checkpoint = await reader.checkpointBefore(at);
     return checkpoint === null

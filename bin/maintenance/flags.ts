@@ -1,6 +1,6 @@
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
-import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 
 import type { Options } from '../options.ts';
 
@@ -8,7 +8,7 @@ import type { Draft } from './api.ts';
 
 export const durationOf = (options: Options, name: 'wait' | 'for' | 'grace'): Ms | undefined => {
   const text = options[name];
-  const ms = text === undefined ? undefined : parseDuration(text);
+  const ms = text === undefined ? undefined : parseSpan(text);
   if (ms === null) throw new Error(`--${name}: "${text}" isn’t a duration. Examples: 30s, 10m, 1h30m`);
   return ms;
 };

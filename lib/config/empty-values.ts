@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-import { parseDuration } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 
 import type { Path } from './access.ts';
 
@@ -16,7 +16,10 @@ const LIST_OF_TEXTS = /^(?:templates|scrape_config_files)$/;
 export const isShared = ([block]: Path): boolean => SHARED_BLOCK.test(String(block));
 
 export const valueAt = (settings: unknown, path: Path): unknown =>
-  path.reduce((value: unknown, step) => Reflect.get(Object(value), step), settings);
+  path.reduce(
+    (value: unknown, step) => Object.getOwnPropertyDescriptor(Object(value), step)?.value,
+    settings,
+  );
 
 /**
  * Removes the refused values that Prometheus and Alertmanager take for absent, such as the `password: ""` and
@@ -35,7 +38,7 @@ export const removeEmptyValues = (settings: unknown, issues: readonly z.core.$Zo
       if ((value !== null && value !== '') || !LIST_OF_TEXTS.test(String(path.at(-2)))) continue;
       parent.splice(Number(key), 1);
     } else {
-      const isZero = DEFAULT_AT_ZERO.test(key) && typeof value === 'string' && parseDuration(value) === 0;
+      const isZero = DEFAULT_AT_ZERO.test(key) && typeof value === 'string' && parseSpan(value) === 0;
       if (!isZero && (value !== '' || NEVER_EMPTY.test(key))) continue;
       Reflect.deleteProperty(Object(parent), key);
     }

@@ -2,8 +2,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync, realpathSync } from 'node:fs';
 
-import { isPair, isSeq, visit } from 'yaml';
+import { visit } from 'yaml';
 import type { Document, Scalar } from 'yaml';
+
+import { pathOf } from './node-path.ts';
 
 type Path = readonly (string | number)[];
 
@@ -30,11 +32,7 @@ const scalarsIn = (
   visit(document, {
     Scalar: (key, node, parents) => {
       if (!isWanted(node)) return;
-      const path = parents.flatMap((parent, i): Path => {
-        if (isPair(parent)) return [String(parent.key)];
-        return isSeq(parent) ? [parent.items.indexOf(parents[i + 1] ?? node)] : [];
-      });
-      found.push({ node, path: key === 'key' ? [] : path });
+      found.push({ node, path: key === 'key' ? [] : pathOf(node, parents) });
     },
   });
   return found;

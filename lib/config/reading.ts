@@ -1,12 +1,15 @@
-import { Document, isMap, isPair, isScalar, isSeq, LineCounter, Scalar, visit } from 'yaml';
+import { Document, isMap, isScalar, isSeq, LineCounter } from 'yaml';
 import type { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml/limits.ts';
 import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml/place.ts';
+import { doubtIn } from '#lib/model/yaml/quantity-issues.ts';
 
 import type { AccessReader, Path } from './access.ts';
+import { asWritten } from './as-written.ts';
+import type { EmptyKey } from './as-written.ts';
 import { removeEmptyValues, valueAt } from './empty-values.ts';
 import { ENV_TAG, literalReferences, substituteSecrets } from './environment.ts';
 import type { ConfigProblem } from './problem.ts';
@@ -25,6 +28,11 @@ export type Places = ReturnType<typeof createPlaces>;
 
 /** Keys that are accepted but have no effect, by the path of their mapping. `*` stands for any index. */
 export type InertKeys = Readonly<Record<string, readonly string[]>>;
+
+const isInert = (path: Path, inertKeys: InertKeys): boolean => {
+  const mapping = path.slice(0, -1).map((step) => (typeof step === 'number' ? '*' : String(step)));
+  return inertKeys[mapping.join('.')]?.includes(String(path.at(-1))) === true;
+};
 
 /** Removes keys without effect from a parsed document, with one warning for each kind of key. */
 const setAsideInert = (document: Document, inertKeys: InertKeys, places: Places): ConfigProblem[] => {
@@ -59,34 +67,6 @@ const setAsideInert = (document: Document, inertKeys: InertKeys, places: Places)
   return warnings;
 };
 
-/** An empty value turns these on. */
-const PRESENT: ReadonlySet<unknown> = new Set(['tcp', 'grpc', 'dns', 'icmp', 'write_check']);
-/** Without a value, these are empty texts instead of their defaults. */
-const EMPTIED: ReadonlySet<unknown> = new Set(['regex', 'replacement', 'separator']);
-/** In these mappings, a label without a value matches alerts that don't have it. */
-const MATCHES = /^(?:source_|target_)?match$/;
-
-const nameOf = (pair: unknown): string => (isPair(pair) && isScalar(pair.key) ? String(pair.key.value) : '');
-
-/**
- * Makes every scalar of a document the text that was written, because its key decides about its type: the label
- * `version: 1.10` isn't a number. A key without a value counts as absent. Both are as in Prometheus.
- */
-const asWritten = (document: Document): void =>
-  visit(document, {
-    Pair: (_key, pair, ancestors) => {
-      const isNull = pair.value === null || (isScalar(pair.value) && pair.value.value === null);
-      if (!isNull || PRESENT.has(nameOf(pair))) return undefined;
-      if (!EMPTIED.has(nameOf(pair)) && !MATCHES.test(nameOf(ancestors.at(-2)))) return visit.REMOVE;
-      pair.value = new Scalar('');
-      return undefined;
-    },
-    Scalar: (_key, node) => {
-      if (typeof node.value === 'number' || typeof node.value === 'boolean' || node.value instanceof Date)
-        node.value = node.source ?? String(node.value);
-    },
-  });
-
 const TYPES: Readonly<Record<string, string>> = {
   array: 'a list',
   object: 'a mapping of keys to values',
@@ -95,7 +75,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** What is wrong with a value of another type than its key needs. */
-export const typeError: z.core.$ZodErrorMap = ({ code, input, ...issue }) => {
+const typeError: z.core.$ZodErrorMap = ({ code, input, ...issue }) => {
   if (code !== 'invalid_type') return undefined;
   return input === undefined
     ? 'is missing; add it'
@@ -109,31 +89,82 @@ export const pathText = (path: Path): string =>
     '',
   );
 
+const unknownKey = (path: Path): string =>
+  `unknown key ${String(path.at(-1))}${path.length === 1 ? '' : ` in ${pathText(path.slice(0, -1))}`}; remove it or correct the spelling`;
+
 export const issueProblems = (issue: z.core.$ZodIssue, places: Places): ConfigProblem[] => {
   if (issue.code === 'unrecognized_keys')
-    return issue.keys.map((key) =>
-      places(
-        [...issue.path, key],
-        `unknown key ${key}${issue.path.length === 0 ? '' : ` in ${pathText(issue.path)}`}; remove it or correct the spelling`,
-      ),
-    );
+    return issue.keys.map((key) => places([...issue.path, key], unknownKey([...issue.path, key])));
   const reason = issue.code === 'invalid_key' ? issue.issues[0]?.message : issue.message;
   return [places(issue.path, `${pathText(issue.path)}: ${reason ?? issue.message}`)];
 };
 
-/** Parses the settings of a file, and removes empty values from them. @returns null if it has added problems */
+const setAt = (settings: unknown, path: Path, value: unknown): boolean =>
+  Reflect.set(Object(valueAt(settings, path.slice(0, -1))), String(path.at(-1)), value);
+
+/** Replaces each value that is in doubt by what it is read as. @returns a warning for each */
+const settleDoubts = (
+  settings: unknown,
+  issues: readonly z.core.$ZodIssue[],
+  places: Places,
+): ConfigProblem[] =>
+  issues.flatMap((issue) => {
+    const doubt = doubtIn(issue);
+    if (doubt === undefined || (valueAt(settings, issue.path) ?? doubt.usedAs) === doubt.usedAs) return [];
+    setAt(settings, issue.path, doubt.usedAs);
+    return issueProblems(issue, places);
+  });
+
+/** Warnings about the keys without a value that are mistakes, or that the schema doesn't know. */
+const emptyKeyWarnings = (
+  schema: z.ZodType,
+  settings: unknown,
+  emptyKeys: ConfigDocument['emptyKeys'],
+): ConfigProblem[] => {
+  if (emptyKeys.length === 0) return [];
+  const whole: unknown = structuredClone(settings);
+  for (const { path } of emptyKeys) setAt(whole, path, undefined);
+  const unknown = new Set(
+    schema
+      .safeParse(whole)
+      .error?.issues.flatMap((issue) =>
+        issue.code === 'unrecognized_keys' ? issue.keys.map((key) => pathText([...issue.path, key])) : [],
+      ),
+  );
+  return emptyKeys.flatMap(({ path, mistake, place }): ConfigProblem[] => {
+    if (mistake !== null) return [{ ...place, message: mistake, failsCheck: true }];
+    return unknown.has(pathText(path)) ? [{ ...place, message: unknownKey(path) }] : [];
+  });
+};
+
+/**
+ * Parses the settings of a file, and removes empty values from them. Values that are in doubt become warnings.
+ * @returns null if it has added problems
+ */
 export const parseKeys = <Keys>(
   schema: z.ZodType<Keys>,
   settings: unknown,
-  { problems, places }: Pick<Reading, 'problems' | 'places'>,
+  { problems, warnings, places, emptyKeys }: Pick<Reading, 'problems' | 'warnings' | 'places' | 'emptyKeys'>,
 ): Keys | null => {
-  let parsed = schema.safeParse(settings, { error: typeError });
+  const ofEmptyKeys = emptyKeyWarnings(schema, settings, emptyKeys);
   // Some values are only checked once the others are valid.
-  while (!parsed.success && removeEmptyValues(settings, parsed.error.issues))
-    parsed = schema.safeParse(settings, { error: typeError });
-  if (parsed.success) return parsed.data;
-  for (const issue of parsed.error.issues) problems.push(...issueProblems(issue, places));
-  return null;
+  for (;;) {
+    const parsed = schema.safeParse(settings, { error: typeError });
+    if (parsed.success) {
+      warnings.push(...ofEmptyKeys);
+      return parsed.data;
+    }
+    const { issues } = parsed.error;
+    const doubts = settleDoubts(settings, issues, places);
+    warnings.push(...doubts);
+    if (doubts.length > 0 || removeEmptyValues(settings, issues)) continue;
+    // A value that a comma has cut short is often the cause.
+    problems.push(
+      ...issues.flatMap((issue) => issueProblems(issue, places)),
+      ...ofEmptyKeys.filter(({ failsCheck }) => failsCheck),
+    );
+    return null;
+  }
 };
 
 /** Shared by all steps of reading a configuration. */
@@ -145,6 +176,7 @@ export interface Reading {
   readonly places: Places;
   readonly access: AccessReader;
   readonly inertKeys: InertKeys;
+  readonly emptyKeys: ConfigDocument['emptyKeys'];
   /** When the file is read. */
   readonly now: Ms;
   /** The hosts of receivers, which may be in another file. */
@@ -153,7 +185,7 @@ export interface Reading {
 
 /** @param accessFor creates the reader of the files that this one names */
 export const createReading = (
-  { document, lines, warnings }: ConfigDocument,
+  { document, lines, warnings, emptyKeys }: ConfigDocument,
   file: string | null,
   accessFor: (report: AccessReader['report']) => AccessReader,
   inertKeys: InertKeys = {},
@@ -169,6 +201,7 @@ export const createReading = (
     access: accessFor((at, message) => problems.push(places(at, message))),
     hosts: [],
     inertKeys,
+    emptyKeys: emptyKeys.filter(({ path }) => !isInert(path, inertKeys)),
     now: Date.now(),
     writtenAt: (path) => valueAt(settings, path),
   };
@@ -178,6 +211,7 @@ export interface ConfigDocument {
   readonly document: Document;
   readonly lines: LineCounter;
   readonly warnings: readonly ConfigProblem[];
+  readonly emptyKeys: readonly (EmptyKey & { readonly place: ConfigProblem })[];
 }
 
 export type Parsed =
@@ -198,7 +232,7 @@ export const parseConfig = (text: string, file: string | null): Parsed => {
     const [document = new Document(), second] = limitedDocuments(text, lines, {}, CONFIG_LIMITS);
     const problems = errorsIn(document).map(({ offset, message }) => problemAt(offset, message));
     if (problems.length > 0) return { ok: false, problems };
-    asWritten(document);
+    const emptyKeys = asWritten(document).map((key) => ({ ...key, place: problemAt(key.offset, '') }));
     document.toJS(ALL_ALIASES); // only this finds invalid merge keys
     const unset = text.includes(ENV_TAG) ? substituteSecrets(document) : [];
     if (unset.length > 0)
@@ -208,7 +242,7 @@ export const parseConfig = (text: string, file: string | null): Parsed => {
       };
     const warnings =
       second === undefined ? [] : [createPlaces(second, lines, file ?? NO_FILE)([], IGNORED_DOCUMENT)];
-    return { ok: true, document, lines, warnings };
+    return { ok: true, document, lines, warnings, emptyKeys };
   } catch (cause) {
     return {
       ok: false,

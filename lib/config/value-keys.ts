@@ -1,23 +1,42 @@
 import { z } from 'zod';
 
 import { isLabelName } from '#lib/model/series/labels.ts';
+import { parseQuantity } from '#lib/model/units/parse-quantity.ts';
+import { ambiguous, doubt, refuse } from '#lib/model/yaml/quantity-issues.ts';
 import { numeric } from '#lib/model/yaml/scalar.ts';
 
 /** A part of a size such as `1MB512KB`. */
 const SIZE = /(\d+(?:\.\d+)?)([KMGTPE]i?B|B|$)/gy;
 const SIZES = ['B', 'K', 'M', 'G', 'T', 'P', 'E'];
 
-export const size = z.union([z.string(), z.number()]).transform((value, context) => {
-  const parts = [...String(value).matchAll(SIZE)];
-  if (parts.length > 0 && parts.map(([text]) => text).join('') === String(value))
-    return Math.trunc(
-      parts.reduce(
+/** A size as Prometheus writes it, or a number of bytes; null: the text is none. */
+const plainSize = (text: string): number | null => {
+  const parts = [...text.matchAll(SIZE)];
+  return parts.length > 0 && parts.map(([part]) => part).join('') === text
+    ? parts.reduce(
         (sum, [, number, unit]) => sum + Number(number) * 1024 ** SIZES.indexOf(unit?.[0] ?? 'B'),
         0,
-      ),
-    );
-  context.addIssue({ code: 'custom', message: `isn’t a valid size: ${String(value)}. Example: 64MB` });
-  return z.NEVER;
+      )
+    : null;
+};
+
+/** In bytes. As in Prometheus, 1 GB is 1 GiB, however it is spelled. */
+export const size = z.union([z.string(), z.number()]).transform((value, context) => {
+  const text = String(value).normalize('NFKC').trim();
+  const plain = plainSize(text);
+  if (/^[1-9]\d{0,2}(?:\.\d+)?$/.test(text))
+    return doubt(context, {
+      message: `${text} has no unit, and is read as ${text} bytes; write for example ${text}MB or ${text}GB`,
+      usedAs: `${text}B`,
+    });
+  const read = parseQuantity(text, 'bytes');
+  if (plain !== null && typeof read !== 'number' && read.fault === 'ambiguous')
+    return doubt(context, ambiguous(text, read.other, read.one));
+  const bytes =
+    plain ??
+    (typeof read === 'number' ? parseQuantity(text.replace(/(?<=[kmgtpe])b$/i, 'i$&'), 'bytes') : read);
+  if (typeof bytes === 'number' && bytes >= 0) return Math.trunc(bytes);
+  return refuse(context, bytes, `isn’t a valid size: ${text}. Example: 64MB`);
 });
 export const labels = z.record(z.string().refine(isLabelName, 'is not a valid label name'), z.string());
 export const count = numeric(z.int().min(0));

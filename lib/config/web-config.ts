@@ -6,13 +6,12 @@ import { z } from 'zod';
 import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
-import { ALL_ALIASES } from '#lib/model/yaml/limits.ts';
 import { assertUsable, isKnownCipher } from '#lib/runtime/network/server-tls.ts';
 import type { ServerTls } from '#lib/runtime/network/server-tls.ts';
 
 import { createAccessReader, tlsVersion } from './access.ts';
 import { problemText } from './problem.ts';
-import { createReading, issueProblems, parseConfig, typeError } from './reading.ts';
+import { createReading, parseConfig, parseKeys } from './reading.ts';
 import type { Reading } from './reading.ts';
 
 export interface WebConfig {
@@ -158,8 +157,7 @@ export const readWebConfig = (file: string | undefined): WebConfig => {
   if (!parsed.ok) throw new Error(parsed.problems.map(problemText).join('\n'));
   const reading = createReading(parsed, file, (report) => createAccessReader(file, report));
   const { problems, warnings, places, access } = reading;
-  const { data, error } = webKeys.safeParse(parsed.document.toJS(ALL_ALIASES) ?? {}, { error: typeError });
-  problems.push(...(error?.issues ?? []).flatMap((issue) => issueProblems(issue, places)));
+  const data = parseKeys(webKeys, reading.writtenAt([]), reading);
   let tls: ServerTls | null = null;
   try {
     if (data?.tls_server_config !== undefined) tls = tlsOf(data.tls_server_config, reading);
@@ -168,7 +166,7 @@ export const readWebConfig = (file: string | undefined): WebConfig => {
     if (problems.length === 0)
       problems.push(places(['tls_server_config'], `tls_server_config: ${messageOf(cause)}`));
   }
-  if (data === undefined || problems.length > 0) throw new Error(problems.map(problemText).join('\n'));
+  if (data === null || problems.length > 0) throw new Error(problems.map(problemText).join('\n'));
   const { 'X-Frame-Options': framing, ...headers } = data.http_server_config.headers;
   if (data.http_server_config.http2)
     warnings.push(places(['http_server_config', 'http2'], 'http2 has no effect: Quorate serves HTTP/1.1'));

@@ -29,7 +29,8 @@ const readGroup = (group: unknown, areAddresses: boolean, report: Report): Disco
     if (value !== null) report([labelsKey, name], `label ${name} is left out: its value must be a text`);
     return [];
   });
-  const targets = listed.flatMap((target: unknown, i) => {
+  const targets = listed.flatMap((written: unknown, i) => {
+    const target = typeof written === 'string' ? written.trim() : written;
     const parsed = typeof target === 'string' && areAddresses ? parseScrapeAddress(target) : null;
     if (typeof target === 'string' && parsed?.ok !== false) return target;
     report(

@@ -12,7 +12,7 @@ const groupHosts = (
   jobs.flatMap((job, i) =>
     job.static_configs.flatMap((group, j) =>
       group.targets.flatMap((target, k) => {
-        const parsed = parseHostPort(target.trim());
+        const parsed = parseHostPort(target);
         const at = [block, i, 'static_configs', j, 'targets', k];
         return parsed.ok ? [{ at, host: hostOf(parsed.address) }] : [];
       }),

@@ -3,7 +3,6 @@ import type { z } from 'zod';
 
 import { authConfig } from '#lib/accounts/config/keys.ts';
 import { readAlertBlocks } from '#lib/alerting/config/config.ts';
-import { isAlertmanagerConfig } from '#lib/alerting/config/notify-source.ts';
 import { createAccessReader } from '#lib/config/access.ts';
 import type { OnMissing } from '#lib/config/access.ts';
 import { duplicates } from '#lib/config/duplicates.ts';
@@ -29,6 +28,7 @@ import { traceStorage } from '#lib/traces/config/storage.ts';
 
 import { hostsOf } from './addresses.ts';
 import type { Config } from './config.ts';
+import { foreignFileAdvice } from './foreign-files.ts';
 import { INERT } from './inert.ts';
 import { rootKeys } from './schema.ts';
 
@@ -133,14 +133,8 @@ const configIn = (
 ): Loaded => {
   const reading = createReading(parsed, file, (report) => createAccessReader(file, report, onMissing), INERT);
   const { problems, warnings, places, access, hosts } = reading;
-  if (isAlertmanagerConfig(parsed.document)) {
-    const remedy = 'name it by --alertmanager.config.file, or by alertmanager_config_file in quorate.yml';
-    return {
-      ok: false,
-      problems: [places([], `this is a configuration of Alertmanager; ${remedy}`)],
-      files: [],
-    };
-  }
+  const foreign = foreignFileAdvice(parsed.document);
+  if (foreign !== null) return { ok: false, problems: [places([], foreign)], files: [] };
   const root = parseKeys(rootKeys, reading.writtenAt([]), reading);
   if (root === null) return { ok: false, problems, files: [] };
   const config = assemble(root, file, alertmanagerFile, reading);
@@ -176,7 +170,7 @@ export const loadConfig = (text: string, file: string | null, options: LoadOptio
  */
 export const loadSettings = (settings: object, file: string): Loaded => {
   const document = new Document(settings, { aliasDuplicateObjects: false });
-  const loaded = configIn({ document, lines: new LineCounter(), warnings: [] }, file, '', {
+  const loaded = configIn({ document, lines: new LineCounter(), warnings: [], emptyKeys: [] }, file, '', {
     alertmanagerFile: null,
   });
   const problems = loaded.ok ? loaded.warnings.filter(({ failsCheck }) => failsCheck) : [];

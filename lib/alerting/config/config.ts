@@ -12,6 +12,7 @@ import type { AlertingConfig } from './alerting-keys.ts';
 import type { alertKeys } from './keys.ts';
 import { notifyOf } from './notify-source.ts';
 import type { NotifyConfig } from './notify.ts';
+import { checkedOverrides } from './override-keys.ts';
 import { watchdogsOf } from './watchdogs.ts';
 
 export interface AlertBlocks {
@@ -31,7 +32,7 @@ export const readAlertBlocks = (
   reading: Reading,
 ): AlertBlocks => ({
   ruleFiles: root.rule_files ?? [],
-  ruleOverrides: root.rule_overrides ?? [],
+  ruleOverrides: checkedOverrides(root.rule_overrides ?? [], reading),
   objectives: root.objectives ?? [],
   alerting: alertingConfig(root.alerting, reading),
   notify: notifyOf(root, alertmanagerFile, reading),

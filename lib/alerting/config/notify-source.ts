@@ -45,7 +45,11 @@ const notifyInFile = (file: string, reading: Reading): NotifyConfig | null => {
     return null;
   }
   const inFile = createPlaces(parsed.document, parsed.lines, file);
-  const keys = parseKeys(notifyKeys, parsed.document.toJS(ALL_ALIASES) ?? {}, { problems, places: inFile });
+  const keys = parseKeys(notifyKeys, parsed.document.toJS(ALL_ALIASES) ?? {}, {
+    ...reading,
+    places: inFile,
+    emptyKeys: parsed.emptyKeys,
+  });
   if (keys === null) return null;
   reading.warnings.push(...parsed.warnings);
   // Paths begin with `notify`, which is the whole file here.

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { isLabelName } from '#lib/model/series/labels.ts';
-import { numeric } from '#lib/model/yaml/scalar.ts';
+import { percentage } from '#lib/model/yaml/scalar.ts';
 
 import { DEFAULT_WINDOW_MS, MAX_WINDOW_MS, MIN_WINDOW_MS } from '../objectives/objective.ts';
 import type { Objective } from '../objectives/objective.ts';
@@ -43,7 +43,7 @@ export const objectiveKeys = z
       .strictObject({
         name,
         indicator,
-        target: numeric(z.number().gt(0).lt(100)),
+        target: percentage(z.number().gt(0).lt(100)),
         window: positive
           .refine((ms) => ms >= MIN_WINDOW_MS && ms <= MAX_WINDOW_MS, 'must be 7d to 90d')
           .default(DEFAULT_WINDOW_MS),

@@ -15,7 +15,7 @@ import { relabelList } from './relabel-keys.ts';
 /** Targets of a job. They needn't be addresses yet if relabeling follows. */
 export const sources = {
   static_configs: z
-    .array(z.strictObject({ targets: z.array(z.string()).default([]), labels: labels.default({}) }))
+    .array(z.strictObject({ targets: z.array(z.string().trim()).default([]), labels: labels.default({}) }))
     .default([]),
   relabel_configs: relabelList,
   ...discoveryKeys,
@@ -41,7 +41,7 @@ export const sourcesOf = (
   const addresses = job.static_configs.map(({ targets, labels }, i) => ({
     labels,
     targets: targets.flatMap((target, j) => {
-      const parsed = isScraped ? parseScrapeAddress(target) : parseHostPort(target.trim());
+      const parsed = isScraped ? parseScrapeAddress(target) : parseHostPort(target);
       if (parsed.ok) return parsed.address;
       const path = [...at, 'static_configs', i, 'targets', j];
       if (!areAddresses) return [];

@@ -4,7 +4,7 @@ import { flagSettings } from '#lib/config/flag-settings.ts';
 import type { Reading } from '#lib/config/reading.ts';
 import { size } from '#lib/config/value-keys.ts';
 import { duration } from '#lib/model/yaml/duration-schema.ts';
-import { numeric } from '#lib/model/yaml/scalar.ts';
+import { numeric, percentage } from '#lib/model/yaml/scalar.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 const DAY_MS = 86_400_000;
@@ -12,7 +12,7 @@ const DAY_MS = 86_400_000;
 const retentionKeys = z.strictObject({
   time: duration.optional(),
   size: size.optional(),
-  percentage: numeric(z.number().min(0).max(100)).optional(),
+  percentage: percentage(z.number().min(0).max(100)).optional(),
 });
 
 /** The keys for samples in `storage`. */
@@ -53,6 +53,7 @@ export const sampleStorage = (
   { warnings, places }: Reading,
 ): SampleStorageConfig => {
   const flags = flagSettings();
+  warnings.push(...flags.warnings.map((warning) => places(['storage'], warning)));
   const retention = { ...flags.retention, ...(keys?.retention ?? keys?.tsdb?.retention) };
   for (const key of ['time', 'size'] as const)
     if (flags.retention[key] !== undefined && flags.retention[key] !== retention[key])

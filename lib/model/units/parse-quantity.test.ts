@@ -98,6 +98,23 @@ test('nothing is dropped or guessed', () => {
   assert.deepEqual(parseQuantity('0.9', 'percentunit'), { fault: 'ambiguous', one: '0.9%', other: '90%' });
 });
 
+test('a point before three digits is as ambiguous as a comma, except in a percentage', () => {
+  assert.deepEqual(parseQuantity('1.000', 'reqps'), { fault: 'ambiguous', one: '1000', other: '1' });
+  assert.deepEqual(parseQuantity('-1.500 ms', 's'), {
+    fault: 'ambiguous',
+    one: '-1500 ms',
+    other: '-1.5 ms',
+  });
+  assert.deepEqual(
+    ['99.950', '99,950 %'].map((text) => parseQuantity(text, 'percent')),
+    [99.95, 99.95],
+  );
+  assert.deepEqual(
+    ['0.500', '1.125', '1.50', '1000.000'].map((text) => parseQuantity(text, '')),
+    [0.5, 1.125, 1.5, 1000],
+  );
+});
+
 test('a number alone keeps the multiple of the value that it replaces', () => {
   assert.deepEqual(
     [

@@ -23,17 +23,25 @@ const SPELLINGS: readonly (readonly [pattern: RegExp, symbol: string])[] = [
   [/^(?:hrs?|hours?|\u5c0f\u65f6)$/i, 'h'], // 小时
   [/^(?:days?|\u5929)$/i, 'd'], // 天
   [/^(?:weeks?|\u5468)$/i, 'w'], // 周
+  [/^(?:years?|\u5e74)$/i, 'y'], // 年
   [/^(?:bytes?|\u5b57\u8282)$/i, 'B'], // 字节
   [/^(?:entry|\u6761)$/i, 'entries'], // 条
   [/^percent$/i, '%'],
   [/^([kKMGT]?)(?:bps|bit\/s)$/, '$1b/s'],
 ];
 
-/** A comma is the decimal mark, unless it groups thousands. `1,500` may be either. */
-const numberIn = (written: string): number | QuantityFault => {
+/** `1,500` and `1.500` may have a decimal mark, or group thousands. `1.125` is how fields themselves write a fraction. */
+const AMBIGUOUS = /^[1-9]\d{0,2}(?:,\d{3}|\.\d\d0)$/;
+
+/** Reads a number with either decimal mark. No percentage has thousands, so `99,950 %` is clear. */
+const numberIn = (written: string, isPercent: boolean): number | QuantityFault => {
   const text = written.replaceAll(/[_' ]/g, '');
-  if (/^[1-9]\d{0,2},\d{3}$/.test(text))
-    return { fault: 'ambiguous', one: text.replace(',', ''), other: String(Number(text.replace(',', '.'))) };
+  if (AMBIGUOUS.test(text)) {
+    const fraction = Number(text.replace(',', '.'));
+    return isPercent
+      ? fraction
+      : { fault: 'ambiguous', one: text.replace(/[.,]/, ''), other: String(fraction) };
+  }
   if (/^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/.test(text)) return Number(text.replaceAll(',', ''));
   const isGroupedByDots = /^[1-9]\d{0,2}(?:(?:\.\d{3})+,\d+|(?:\.\d{3}){2,})$/.test(text);
   const number = Number((isGroupedByDots ? text.replaceAll('.', '') : text).replace(',', '.'));
@@ -48,7 +56,7 @@ const sizeOf = (written: string, unit: string): number | undefined => {
     ...own,
     // The field for a rate needn't repeat "per second".
     ...own.flatMap(([symbol, size]) => (symbol.endsWith('/s') ? [[symbol.slice(0, -2), size] as const] : [])),
-    ...(multiples === TIME ? [['w', 604_800] as const] : []),
+    ...(multiples === TIME ? Object.entries({ w: 604_800, y: 31_536_000 }) : []),
   ]);
   const spelling = SPELLINGS.find(([pattern]) => pattern.test(written));
   const size = sizes.get(written) ?? sizes.get(spelling ? written.replace(...spelling) : written);
@@ -84,7 +92,7 @@ export const parseQuantity = (
   unit: string,
   previous: number | null = null,
 ): number | QuantityFault => {
-  const [, sign, text = ''] =
+  const [, sign = '', text = ''] =
     /^([-+\u2212]?)\s*(.*)$/s.exec(typed.normalize('NFKC').replaceAll('\u03bc', '\u00b5').trim()) ?? [];
   if (text === '' || text.length > MAX_LENGTH) return { fault: 'no-number' };
   const { multiples, factor } = scaleOf(unit);
@@ -97,10 +105,14 @@ export const parseQuantity = (
     // Only durations have several parts, and each part has a symbol.
     if (digits === undefined || (!isAlone && (multiples !== TIME || symbol === '')))
       return { fault: 'no-number' };
-    const amount = numberIn(digits);
+    const amount = numberIn(digits, multiples[0]?.[1] === '%');
     if (typeof amount !== 'number')
       return amount.fault === 'ambiguous'
-        ? { ...amount, one: text.replace(digits, amount.one), other: text.replace(digits, amount.other) }
+        ? {
+            ...amount,
+            one: sign + text.replace(digits, amount.one),
+            other: sign + text.replace(digits, amount.other),
+          }
         : amount;
     const size = symbol === '' ? 1 : sizeOf(symbol, unit);
     if (size === undefined) return { fault: 'wrong-unit' };
@@ -114,8 +126,16 @@ export const parseQuantity = (
   return sign === '' || sign === '+' || value === 0 ? value : -value;
 };
 
-/** Reads a duration as Prometheus writes it, or as people do. @returns whole milliseconds; null: it is none */
-export const parseSpan = (typed: string): Ms | null => {
+/** Reads a duration as Prometheus writes it, or as people do. @returns whole milliseconds */
+export const readSpan = (typed: string): Ms | QuantityFault => {
   const ms = parseDuration(typed.trim()) ?? parseQuantity(typed, 'ms');
-  return typeof ms === 'number' && ms >= 0 ? Math.round(ms) : null;
+  if (typeof ms !== 'number') return ms;
+  // What is rounded to 0 would often turn a limit off.
+  return ms === 0 || ms >= 1 ? Math.round(ms) : { fault: 'no-number' };
+};
+
+/** Like `readSpan`. @returns null if the text is no duration */
+export const parseSpan = (typed: string): Ms | null => {
+  const ms = readSpan(typed);
+  return typeof ms === 'number' ? ms : null;
 };

@@ -17,10 +17,10 @@ export const visibleOrNull = (text: string | null): string | null => (text === n
 /** Those of the running engine. */
 export const currentTitles = (): Titles => servicesOrNull()?.naming().titles ?? NO_TITLES;
 
-/** Its `params` keep their ids, and its `text` has the current titles. */
+/** Its `params` keep their ids, and its `text` has the current titles, and the date of times that aren't today's. */
 export const textDto = (text: Text, lang: Lang): TextDto => ({
   ...text,
-  text: renderText(text, lang, currentTitles()),
+  text: renderText(text, lang, currentTitles(), new Date()),
 });
 export const textOrNull = (text: Text | null, lang: Lang): TextDto | null =>
   text === null ? null : textDto(text, lang);

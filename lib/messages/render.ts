@@ -31,15 +31,18 @@ const rendered = new LRUCache<string, string>({
 /** Those that the cached sentences have. */
 let renderedWith = NO_TITLES;
 
-/** Renders a message on the server, which has all languages. The browser loads only the reader's. */
-export const renderText = (text: Text, lang: Lang, titles: Titles = NO_TITLES): string => {
+/**
+ * Renders a message on the server, which has all languages. The browser loads only the reader's.
+ * @param today times on other days include the day; absent: no day is shown
+ */
+export const renderText = (text: Text, lang: Lang, titles: Titles = NO_TITLES, today?: Date): string => {
   const isTitled = titles !== NO_TITLES;
   if (isTitled && titles !== renderedWith) {
     rendered.clear();
     renderedWith = titles;
   }
-  const key = JSON.stringify([lang, isTitled, text.code, text.params]);
+  const key = JSON.stringify([lang, isTitled, today?.toDateString(), text.code, text.params]);
   let result = rendered.get(key);
-  if (result === undefined) rendered.set(key, (result = TRANSLATORS[lang](text, namesBy(titles))));
+  if (result === undefined) rendered.set(key, (result = TRANSLATORS[lang](text, namesBy(titles), today)));
   return result;
 };

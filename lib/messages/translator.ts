@@ -16,8 +16,9 @@ export type Catalog = Readonly<Record<string, string>>;
 /**
  * Renders a message. A code without a message, as from a newer version, is returned as it is.
  * @param nameOf absent: ids are shown
+ * @param today replaces the day that the translator was made for
  */
-export type Translate = (text: Text, nameOf?: NameOf) => string;
+export type Translate = (text: Text, nameOf?: NameOf, today?: Date) => string;
 
 /** Compiled messages. Lingui would compile them again for each call. */
 const compiled = new Map<string, ReturnType<typeof compileMessage>>();
@@ -75,8 +76,9 @@ export const createTranslator = (
       if (!Object.hasOwn(catalog, code)) return String(value);
       return i18n._(code, { [param]: param === 'count' ? Number(text) : text });
     };
-  /** That of the message being rendered, since formatters get only their value. */
+  /** Those of the message being rendered, since formatters get only their value. */
   let nameOf: NameOf | undefined;
+  let day = today;
   const named = (kind: NamedKind, list: unknown): string =>
     partsOfList(String(list))
       .map((part, i) => (i % 2 === 1 ? part : isolated(nameOf?.(kind, part) ?? part)))
@@ -89,7 +91,7 @@ export const createTranslator = (
       duration: ofNumber((ms) => writeSpan(ms, lang)),
       decimal: ofNumber((value) => value.toFixed(1)),
       quantity: ofNumber((value) => value.toLocaleString('en')),
-      instant: (value: unknown) => instantOf(String(value), lang, today, timeZone),
+      instant: (value: unknown) => instantOf(String(value), lang, day, timeZone),
       term: (value: unknown) => (value === '?' ? NO_TERM : termText(value)),
       place: ofKind('place', 'name'),
       places: ofKind('places', 'count'),
@@ -101,9 +103,10 @@ export const createTranslator = (
     },
   });
   i18n.setMessagesCompiler(compile);
-  return ({ code, params }, given) => {
+  return ({ code, params }, given, givenDay = today) => {
     if (!Object.hasOwn(catalog, code)) return code;
     nameOf = given;
+    day = givenDay;
     const values = Object.fromEntries(
       Object.entries(params).map(([name, value]) => {
         const kind = typeof value === 'string' ? NAMED_PARAMS.get(name) : undefined;

@@ -20,7 +20,7 @@ import { live } from './services.ts';
 export const translatorOf =
   ({ lang }: Pick<EmbedOptions, 'lang'>): Translate =>
   (text) =>
-    renderText(text, lang, currentTitles());
+    renderText(text, lang, currentTitles(), new Date());
 
 export const headlineDto = (
   { mark, title, cause, names, within }: Headline,

@@ -337,7 +337,7 @@ export const imageSections = (data: EmbedDto, lang: Lang, timeZone: string | und
       .join('');
   const translate = translatorIn(lang, timeZone);
   const t: Writer = Object.assign(
-    (code: string, params = {}, given = nameOf) => translate({ code, params }, given),
+    (code: string, params = {}, given = nameOf) => translate({ code, params }, given, new Date()),
     {
       time: (at: string) => zonedText(at, 'minute', timeZone),
       nameOf,

@@ -1,13 +1,15 @@
 import type { MessagePort } from 'node:worker_threads';
 
+import { keptForIncidents } from '#lib/incidents/kept-events.ts';
 import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { SampleRun } from '#lib/model/sample-cluster.ts';
 import type { Ms } from '#lib/model/time.ts';
-import { repeat } from '#lib/runtime/clock.ts';
+import { pause, repeat } from '#lib/runtime/clock.ts';
 import { link } from '#lib/runtime/rpc.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { isCorrupt, isUnavailable } from '#lib/runtime/sqlite-errors.ts';
+import { reportFailureOf } from '#lib/runtime/task-failures.ts';
 import type { ThreadContent } from '#lib/runtime/thread.ts';
 import type { Fence } from '#lib/storage/postgres/fence.ts';
 import { isPostgresFailure } from '#lib/storage/postgres/settings.ts';
@@ -42,6 +44,8 @@ export interface SampleEraser {
 const eraser = () => import('./sample/erase.ts');
 
 const MAINTAIN_MS: Ms = 2000;
+/** Deleting months of events goes on after the call, whose caller has samples to store. */
+const RETAIN_WAIT_MS: Ms = 2000;
 
 /** Marks an error that is about the change rather than the disk, so that nobody retries it. */
 const refusalOf = (cause: unknown): unknown => {
@@ -58,6 +62,7 @@ export const createStore = (
 ): ThreadContent => {
   const keeper = new DatabaseKeeper(folder, owner, isSuspect);
   const opened = Promise.withResolvers<void>();
+  const closing = new AbortController();
   const shared =
     postgres === null
       ? null
@@ -110,7 +115,9 @@ export const createStore = (
     retain: (before, limits = { before: [before, before, before], maxBytes: null }) =>
       write(async ({ samples }) => {
         samples.retain(limits.before, limits.maxBytes);
-        await writeState((state) => state.retain(before));
+        const deleting = writeState((state) => state.retain(before, keptForIncidents));
+        await Promise.race([deleting, pause(RETAIN_WAIT_MS, closing.signal)]);
+        deleting.catch(reportFailureOf('deleting old samples and events', {}, closing.signal));
       }),
   };
 
@@ -158,6 +165,7 @@ export const createStore = (
       announce(await keeper.open());
       opened.resolve();
       await repeat(MAINTAIN_MS, signal, async () => announce(await keeper.maintain()));
+      closing.abort();
       await keeper.close();
       await (await shared)?.writer.close();
     },

@@ -730,6 +730,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     readEvents: async () => ({ events: [], next: null }),
     alertCounts: async () => ({ fired: new Map(), resolved: 0 }),
     projectionAt: async () => past,
+    deletedUntil: async () => null,
     recentLevels: async () => [],
     timeline: async () => ({ lanes: [], truncated: false }),
     latest: async () => [{ ...version, draft: silenceDraft }] as never, // only silences are read

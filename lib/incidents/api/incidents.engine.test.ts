@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
@@ -9,11 +9,13 @@ import { setEngine } from '#lib/engine/handle.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
+import { createHistoryReads } from '#lib/events/service/history.ts';
 import type { Event, EventKind, JsonObject } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
+import { keptForIncidents } from '../kept-events.ts';
 import { readIncident, readIncidents } from './incidents.ts';
 import type { IncidentPageDto } from './schema.ts';
 
@@ -240,6 +242,91 @@ test('a long history is cut at its 500th event, and says so', async () => {
   assert.deepEqual([cut.history.length, cut.isHistoryCut, cut.history[0]?.at], [500, true, at(0)]);
   const whole = await pageOf(many.slice(1));
   assert.deepEqual([whole.history.length, whole.isHistoryCut], [500, false]);
+});
+
+test('a note is shown after any number of other events', async () => {
+  const many = Array.from({ length: 600 }, (_, i) => event(i, 'leader.elected'));
+  const { history } = await pageOf([...many, event(601, 'annotation', { incident: '7' })]);
+  assert.equal(history.at(-1)?.kind, 'annotation');
+});
+
+/** An incident that has been open for 20 days. The alert of its first message resolved soon. */
+const longIncident = async (open: AsyncDisposableStack) => {
+  const folder = open.use(mkdtempDisposableSync(path.join(tmpdir(), 'incidents-'))).path;
+  const writer = open.adopt(await openStateWriter(folder), (each) => each.close());
+  const history = createHistoryReads(open.adopt(openStateReader(folder), (each) => each.close()));
+  const start = -20 * 86_400;
+  const status = {
+    ...({ id: '7', severity: 'critical', since: second(start), endedAt: null, next: null } as const),
+    ...{ clusters: ['x'], nodes: ['x'], news: [] },
+  };
+  const alert = (id: string) => ({
+    ...{ id, ruleId: 'r', rule: 'R', state: 'firing', severity: 'critical', labels: {}, annotations: {} },
+    ...{ since: second(start), firedAt: second(start), value: null, limit: null, forMs: 0, incident: '7' },
+  });
+  const store = async (...events: Event[]): Promise<void> => {
+    const { id: eventId, at: last } = (await writer.appendEvents(events)).at(-1) ?? assert.fail();
+    await writer.putCheckpoint({ eventId, at: last, projection: await history.projectionAt(last) });
+  };
+  await store(
+    event(start - 1, 'notification.sent', { alerts: ['a'] }),
+    event(start, 'incident.opened', { incident: status }),
+    event(start, 'alert.firing', { alert: alert('a') }),
+    event(start + 1, 'notification.sent', { alerts: ['a'] }),
+    event(start + 2, 'incident.owned', { incident: '7', owner: 'li' }),
+    event(start + 3, 'annotation', { incident: '7' }),
+    event(start + 4, 'annotation', { incident: '6' }),
+    event(start + 5, 'alert.resolved', { alert: alert('a') }),
+  );
+  await store(
+    event(start + 6, 'leader.elected'),
+    event(start + 7, 'incident.owned', { incident: '7', owner: 'jo' }),
+  );
+  const incident = { ...status, correction: null, owner: null };
+  const { deletedUntil, readEvents } = history;
+  setEngine({
+    ...idle,
+    incidents: { ...idle.incidents, list: async () => ({ open: [incident], count: 7 }) },
+    history: { ...idle.history, deletedUntil, readEvents },
+  });
+  const read = async () => {
+    const page = await readIncident('7', { at: null, lang: 'en' });
+    const { notifiedAt, acknowledgedAt, isHistoryCut, expiredUntil, haveNotesExpired } = page;
+    const notes = page.history.filter(({ kind }) => kind === 'annotation').length;
+    return { notifiedAt, acknowledgedAt, notes, isHistoryCut, expiredUntil, haveNotesExpired };
+  };
+  return { writer, history, start, status, store, read };
+};
+
+test('an open incident keeps its notes and first times, until its end expires', async () => {
+  await using open = new AsyncDisposableStack();
+  const { writer, history, start, status, store, read } = await longIncident(open);
+  const kept = {
+    notifiedAt: at(start + 1),
+    acknowledgedAt: at(start + 2),
+    notes: 1,
+    haveNotesExpired: false,
+  };
+  assert.deepEqual(await read(), { ...kept, isHistoryCut: false, expiredUntil: null });
+  for (const edge of [start + 5, start + 7]) {
+    await writer.retain(second(edge), keptForIncidents);
+    assert.deepEqual(await read(), { ...kept, isHistoryCut: true, expiredUntil: at(edge) });
+  }
+  assert.equal((await history.eventsAfter('0', 100)).length, 4);
+  assert.deepEqual((await history.projectionAt(second(start + 6))).incidents, []);
+  await store(event(start + 8, 'incident.closed', { incident: status }));
+  await writer.retain(second(start + 8), keptForIncidents);
+  assert.deepEqual(await history.eventsAfter('0', 100), []);
+});
+
+test('an incident whose beginning an earlier release has deleted says so, and has no later times instead', async () => {
+  await using open = new AsyncDisposableStack();
+  const { writer, start, read } = await longIncident(open);
+  await writer.retain(second(start + 5));
+  assert.deepEqual(await read(), {
+    ...{ notifiedAt: null, acknowledgedAt: null, notes: 0 },
+    ...{ isHistoryCut: true, expiredUntil: at(start + 5), haveNotesExpired: true },
+  });
 });
 
 test('a list reads only as many closed incidents as it needs, and still finds old ones', async (t) => {

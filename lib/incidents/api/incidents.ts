@@ -188,19 +188,22 @@ const historyOf = async (
     kinds: [],
     order: 'oldest',
   });
-  const afterwards = await eventsIn(engine, {
-    from: until + 1,
+  // Notes are read even if there are too many other events.
+  const others = await eventsIn(engine, {
+    from: during.isCut ? incident.since : until + 1,
     to: at,
     kinds: ['annotation', 'incident.owned', 'incident.closed'],
     order: 'oldest',
   });
-  const events = [...during.events, ...afterwards.events]
+  const read = new Set(during.events.map(({ key }) => key));
+  const events = [...during.events, ...others.events.filter(({ key }) => !read.has(key))]
     .filter((event) => isOfIncident(incident, event, mustAgree))
     .toSorted((a, b) => a.at - b.at);
   // The details of a large outage would otherwise take the place of its end.
   const kept = events.length > MAX_HISTORY ? events.filter((event) => !isMinor(event)) : events;
+  const notes = new Set(kept.filter(({ kind }) => kind === 'annotation').slice(-MAX_HISTORY));
   return {
-    events: kept.slice(0, MAX_HISTORY),
+    events: kept.filter((event, i) => i < MAX_HISTORY || notes.has(event)),
     isCut: during.isCut || events.length > MAX_HISTORY,
   };
 };
@@ -325,9 +328,10 @@ export const readIncident = async (
     historyOf(engine, incident, around),
     alertsOf(incident, at, lang),
   ]);
+  const response = await responseTo(engine, incident, alerts, incident.closedAt ?? around.at);
   return {
     ...incidentDto(incident, around, lang),
-    ...(await responseTo(engine, incident, alerts, incident.closedAt ?? around.at)),
+    ...response,
     worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? around.at)) / 2),
     at: iso(around.at),
     explanation: explanationOf(incident, events, await urlsOf(engine), lang),
@@ -337,7 +341,7 @@ export const readIncident = async (
       ...(isBrief && REPEATED.test(event.kind) && { detail: {} }),
       isMinor: isMinor(event),
     })),
-    isHistoryCut: isCut,
+    isHistoryCut: isCut || response.expiredUntil !== null,
     alerts,
     impacts: await impactsOf(engine, incident, events, around),
   };

@@ -113,8 +113,12 @@ export const IncidentPageSchema = IncidentSchema.extend({
   causes: z.array(z.object({ at: instant, text: TextSchema })),
   /** Oldest first. `isMinor`: a detail that a short history can omit. */
   history: z.array(EventSchema.extend({ isMinor: z.boolean() })),
-  /** Whether the history was truncated. */
+  /** Whether the history was truncated, or a part of it has expired. */
   isHistoryCut: z.boolean(),
+  /** Retention has deleted its events up to this time, except notes and first responses. `impacts` count from then. */
+  expiredUntil: instant.nullable(),
+  /** An earlier release has deleted those, too. `notifiedAt` and `acknowledgedAt` are then unknown, and null. */
+  haveNotesExpired: z.boolean(),
   alerts: z.array(AlertSchema),
   /** The impact on each cluster that needs a quorum. */
   impacts: z.array(

@@ -5,9 +5,9 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { stateReads } from '../state/reads.ts';
 import type { OpenReader } from '../state/reads.ts';
+import type { Transact } from '../state/schema.ts';
 import type { StateWriter } from '../state/state-store.ts';
 import { stateWrites } from '../state/writes.ts';
-import type { Transact } from '../state/writes.ts';
 import { openPostgres } from './connection.ts';
 import { POSTGRES } from './dialect.ts';
 import type { FenceOf } from './fence.ts';

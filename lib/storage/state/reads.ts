@@ -9,6 +9,7 @@ import { changeReads, chunks } from './changes.ts';
 import type { Dialect } from './dialect.ts';
 import { rowToEvent, severityOf } from './event-rows.ts';
 import type { Schema } from './schema.ts';
+import { KEPT_KINDS } from './state-store.ts';
 import type { Checkpoint, EventFilter, Records, StateReader } from './state-store.ts';
 
 export type OpenReader = StateReader & { close(): Promise<void> };
@@ -182,6 +183,7 @@ export const stateReads = (db: Kysely<Schema>, dialect: Dialect): StateReader =>
       .selectFrom('event')
       .select('id')
       .where('id', '<=', edge.event_id)
+      .where('kind', 'not in', KEPT_KINDS)
       .limit(1)
       .executeTakeFirst();
     return kept === undefined ? edge.at : null;

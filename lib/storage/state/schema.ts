@@ -2,7 +2,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import { sql } from 'kysely';
-import type { Generated, Kysely } from 'kysely';
+import type { Generated, Kysely, Transaction } from 'kysely';
 
 import { NewerFormat } from '../sqlite/migration.ts';
 import type { RowChecks } from '../sqlite/salvage.ts';
@@ -58,6 +58,9 @@ export interface Schema extends Record<VersionTableName, VersionTable> {
   };
   schema_version: { version: number };
 }
+
+/** Runs work in one transaction. */
+export type Transact = <T>(work: (db: Transaction<Schema>) => Promise<T>) => Promise<T>;
 
 const createVersionTable = (db: Kysely<Schema>, table: string): Promise<void> =>
   db.schema

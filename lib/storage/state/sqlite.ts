@@ -1,8 +1,10 @@
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 
 import { sql } from 'kysely';
 
+import { makeShrinkable, shrink, SHRINKABLE } from '../sqlite/free-space.ts';
 import { beforeMigration } from '../sqlite/migration.ts';
 import { copyDatabaseTo } from '../sqlite/repair.ts';
 import { connect } from './connection.ts';
@@ -10,11 +12,15 @@ import type { Dialect } from './dialect.ts';
 import { stateReads } from './reads.ts';
 import type { OpenReader } from './reads.ts';
 import { ALERT_ID, IS_FIRING, IS_RESOLUTION, migrate, STATE_SCHEMA, stateSchemaOf } from './schema.ts';
+import type { Transact } from './schema.ts';
 import type { StateWriter } from './state-store.ts';
 import { stateWrites } from './writes.ts';
 
 /** Reading this many events takes as long as a million entries of an index. */
 const MANY_EVENTS = 50_000;
+
+/** How large a database of an earlier release may be to be rewritten: while alerts wait for it, and at the start. */
+const REWRITTEN_BYTES = { running: 32 * 2 ** 20, starting: 512 * 2 ** 20 };
 
 const SQLITE: Dialect = {
   unique: (column) => sql.ref(column),
@@ -39,10 +45,14 @@ const SQLITE: Dialect = {
 const openMigrated = async (name: string): Promise<DatabaseSync> => {
   const file = new DatabaseSync(name, { timeout: 5000 });
   try {
-    beforeMigration(file, name, stateSchemaOf(file), STATE_SCHEMA);
+    const schema = stateSchemaOf(file);
+    beforeMigration(file, name, schema, STATE_SCHEMA);
+    if (schema === 0) file.exec(SHRINKABLE);
     file.exec('PRAGMA journal_mode=wal; PRAGMA synchronous=full; PRAGMA foreign_keys=on');
+    file.exec('PRAGMA journal_size_limit=4194304'); // the log would keep the size of its largest transaction
     await migrate(file);
     file.exec('PRAGMA wal_checkpoint(truncate)'); // a schema that is only in the WAL is lost if the WAL is torn
+    makeShrinkable(file, name, REWRITTEN_BYTES.starting);
     return file;
   } catch (cause) {
     file.close();
@@ -56,10 +66,23 @@ const openMigrated = async (name: string): Promise<DatabaseSync> => {
 export const openStateWriter = async (
   folder: string,
 ): Promise<StateWriter & { copyTo(file: string): void }> => {
-  const file = await openMigrated(path.join(folder, 'state.db'));
+  const name = path.join(folder, 'state.db');
+  const file = await openMigrated(name);
   const db = connect(file);
+  const betweenTransactions = <T>(work: () => T): Promise<T> => db.connection().execute(async () => work());
+  const transact: Transact = (work) => db.transaction().execute(work);
+  // Each step of retention reuses the write-ahead log, which may have no room to grow.
+  const writes = stateWrites(SQLITE, transact, async (work) => {
+    await betweenTransactions(() => file.exec('PRAGMA wal_checkpoint(passive)'));
+    return transact(work);
+  });
   return {
-    ...stateWrites(SQLITE, (work) => db.transaction().execute(work)),
+    ...writes,
+    retain: async (before, chooseKept) => {
+      await writes.retain(before, chooseKept);
+      await betweenTransactions(() => makeShrinkable(file, name, REWRITTEN_BYTES.running));
+      while (await betweenTransactions(() => shrink(file))) await nextTurn();
+    },
     copyTo: (copy) => copyDatabaseTo(file, copy),
     close: async () => {
       try {

@@ -58,6 +58,24 @@ export type VersionTableName = (typeof VERSION_TABLES)[VersionedKind];
 /** Kinds whose deleted objects are removed together with the events of their time. */
 export const FORGOTTEN_KINDS: readonly VersionedKind[] = ['silences'];
 
+/** The kinds of event that can outlast retention, because an incident needs them. */
+export const KEPT_KINDS = [
+  'incident.opened',
+  'annotation',
+  'notification.sent',
+  'alert.acknowledged',
+  'incident.owned',
+] as const satisfies readonly EventKind[];
+
+/**
+ * Chooses among the events of `KEPT_KINDS` up to a checkpoint those that retention leaves.
+ * @returns them with the detail that they get
+ */
+export type ChooseKept = (
+  log: Pick<StateReader, 'readEvents'>,
+  edge: Checkpoint,
+) => Promise<readonly Pick<Event, 'id' | 'detail'>[]>;
+
 export const OUTBOX_STATES = ['waiting', 'sent', 'failed'] as const;
 
 /** An outgoing notification. `key` is its deduplication key: all attempts share it, and it is stored once. */
@@ -142,9 +160,9 @@ export interface StateWriter {
   putPools(pools: Readonly<Record<string, string>>): Promise<void>;
   /**
    * Deletes settled messages and deleted objects of `FORGOTTEN_KINDS` older than `before`, and all events up to the
-   * latest checkpoint before that time. The checkpoint is kept.
+   * latest checkpoint before that time. The checkpoint is kept. Other writes go on meanwhile.
    */
-  retain(before: Ms): Promise<void>;
+  retain(before: Ms, chooseKept?: ChooseKept): Promise<void>;
   /** In one transaction. Nobody may have a projection in memory meanwhile. */
   erase(erasure: Erasure): Promise<void>;
   close(): Promise<void>;
@@ -184,7 +202,7 @@ export interface StateReader {
   lastEventId(): Promise<string>;
   /** The latest checkpoint at or before `at`. */
   checkpointBefore(at: Ms): Promise<Checkpoint | null>;
-  /** The time of the checkpoint up to which retention has deleted the events; null: it has deleted none. */
+  /** The time of the checkpoint up to which retention has deleted the events, except kept ones; null: it has deleted none. */
   deletedUntil(): Promise<Ms | null>;
   pools(): Promise<Readonly<Record<string, string>>>;
   /**

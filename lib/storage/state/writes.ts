@@ -1,18 +1,14 @@
 import { promisify } from 'node:util';
 import { zstdCompress } from 'node:zlib';
 
-import type { Transaction } from 'kysely';
-
-import { applyWithin, forgetDeleted, insertEvents } from './changes.ts';
+import { applyWithin, insertEvents } from './changes.ts';
 import type { Dialect } from './dialect.ts';
 import { eraseWithin } from './erase.ts';
-import type { Schema } from './schema.ts';
+import { retain } from './retention.ts';
+import type { Transact } from './schema.ts';
 import type { StateWriter } from './state-store.ts';
 
 const compress = promisify(zstdCompress);
-
-/** Runs work in one transaction. */
-export type Transact = <T>(work: (db: Transaction<Schema>) => Promise<T>) => Promise<T>;
 
 /** The writes of the state, in either database. @param transactLong for those that may touch millions of rows */
 export const stateWrites = (
@@ -46,19 +42,6 @@ export const stateWrites = (
           .onConflict((conflict) => conflict.expression(dialect.unique('name')).doUpdateSet({ state }))
           .execute();
     }),
-  retain: (before) =>
-    transactLong(async (transaction) => {
-      await transaction.deleteFrom('outbox').where('settled_at', '<', before).execute();
-      await forgetDeleted(transaction, before);
-      const edge = await transaction
-        .selectFrom('checkpoint')
-        .select(['event_id', 'at'])
-        .where('at', '<=', before)
-        .orderBy('event_id', 'desc')
-        .executeTakeFirst();
-      if (edge === undefined) return; // without a checkpoint, the state at the cutoff couldn't be rebuilt
-      await transaction.deleteFrom('event').where('id', '<=', edge.event_id).execute();
-      await transaction.deleteFrom('checkpoint').where('event_id', '<', edge.event_id).execute();
-    }),
+  retain: (before, chooseKept) => retain(dialect, transactLong, before, chooseKept),
   erase: (erasure) => transactLong((db) => eraseWithin(db, dialect, erasure)),
 });

@@ -58,6 +58,8 @@ const INCIDENT: IncidentPageDto = {
     event(9, 'annotation', text('incident.note', { note: 'Replaced\nthe disk' })),
   ],
   isHistoryCut: false,
+  expiredUntil: null,
+  haveNotesExpired: false,
   alerts: [],
   impacts: [
     {

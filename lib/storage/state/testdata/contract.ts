@@ -178,6 +178,13 @@ export const contract = (
         (await reader.readEvents(everything, 20, null)).events.map((kept) => kept.at),
         [90, 80, 70, 60, 50],
       );
+      const [note, last] = await writer.appendEvents([{ ...event(10, 100), kind: 'annotation' }, event(11, 110)]);
+      await writer.putCheckpoint({ eventId: last?.id ?? '', at: 110, projection });
+      await writer.retain(110, async (log) =>
+        (await log.readEvents({ ...everything, kinds: ['annotation'] }, 1, null)).events.map(({ id }) => ({ id, detail: { isKept: true } })),
+      );
+      assert.deepEqual(await reader.eventsAfter('0', 20), [{ ...note, detail: { isKept: true } }]);
+      assert.equal(await reader.deletedUntil(), 110);
       await Promise.all([writer.close(), reader.close()]);
     });
   });

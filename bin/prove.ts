@@ -59,6 +59,7 @@ const PROOFS: Readonly<
   viewers: { args: ['bench/viewers.ts'], isMarkdown: true },
   'heavy-queries': { args: ['--conditions=react-server', 'bench/heavy-queries.ts'], isMarkdown: true },
   overview: { args: ['bench/overview.ts'] },
+  timeline: { args: ['bench/timeline.ts'], isMarkdown: true },
   traces: { args: ['--conditions=react-server', 'bench/traces.ts'], isMarkdown: true },
   year: { args: ['bench/year.ts'], isMarkdown: true },
   'large-start': { args: ['bench/large-start.ts'], isMarkdown: true },

@@ -280,7 +280,7 @@ test('a timeline shows at every moment what the status was then, for any log, ra
   fc.assert(
     fc.property(logOf(nodeEvent, clusterEvent, alertEvent), anyQuery, (log, query) => {
       const start = reduceAll(log.filter(({ at }) => at < query.from));
-      const moving = kindsThatMove(query.kinds);
+      const moving = kindsThatMove(query);
       const events = log.filter(
         ({ at, kind }) => at >= query.from && at <= query.to && moving.includes(kind),
       );

@@ -125,10 +125,10 @@ test('builds the same lanes without the events that cannot change them', () => {
   for (const [kind, read] of [
     ['level', 3],
     ['role', 3],
-    ['state', 5],
+    ['state', 3],
   ] as const) {
     const query = { ...ALL, kinds: [kind] };
-    const kinds = kindsThatMove(query.kinds);
+    const kinds = kindsThatMove(query);
     const enough = events.filter((each) => kinds.includes(each.kind));
     const { lanes } = timeline(emptyProjection, events, query);
     assert.equal(enough.length, read);

@@ -7,7 +7,7 @@ import { LANE_KINDS } from './lane.ts';
 import type { Lane, LaneKind, Segment } from './lane.ts';
 import type { AlertStatus, ClusterStatus, MemberStatus, Projection } from './projection.ts';
 import { apply, liveProjection } from './reduce.ts';
-import { worstLane } from './worst-lane.ts';
+import { coarsened, worstLane } from './worst-lane.ts';
 
 export interface TimelineQuery {
   readonly from: Ms;
@@ -19,7 +19,7 @@ export interface TimelineQuery {
   readonly merged?: boolean;
 }
 
-export const MAX_SEGMENTS = 2000;
+const MAX_SEGMENTS = 2000;
 
 /** Event kinds, by prefix, that don't change the status of a node, cluster or alert. */
 const WORDLESS = new Set([
@@ -36,11 +36,16 @@ const WORDLESS = new Set([
 ]);
 
 /** The event kinds that can change a lane, so that a page with lanes doesn't read thousands of other events. */
-export const kindsThatMove = (lanes: readonly LaneKind[]): EventKind[] =>
+export const kindsThatMove = ({
+  kinds: lanes,
+  cluster,
+}: Pick<TimelineQuery, 'kinds' | 'cluster'>): EventKind[] =>
   EVENT_KINDS.filter((kind) => {
     const [area = ''] = kind.split('.');
     if (area === 'node') return lanes.includes('state');
     if (area === 'alert') return lanes.includes('alert');
+    // The others have the status of a cluster, often with all its members.
+    if (cluster === null && !lanes.includes('level') && !lanes.includes('role')) return area === 'monitor';
     return !WORDLESS.has(area);
   });
 
@@ -154,15 +159,8 @@ const unobservedSince = ({ monitor }: Projection, { kind, detail }: NewEvent): M
   return typeof since === 'number' ? since : null;
 };
 
-/**
- * Builds the state lanes of a range from the projection at `query.from` and the events after it, oldest first. A
- * lane has at most 2,000 segments. If there are more, the oldest are dropped and `truncated` is set.
- */
-export const timeline = (
-  start: Projection,
-  events: Iterable<NewEvent>,
-  query: TimelineQuery,
-): { lanes: Lane[]; truncated: boolean } => {
+/** Builds the state lanes of a range from the projection at `query.from` and the events after it, oldest first. */
+export const lanesOf = (start: Projection, events: Iterable<NewEvent>, query: TimelineQuery): Lane[] => {
   const open = new Map<string, Mark & { from: Ms }>();
   const segments = new Map<string, Segment[]>();
   const close = (key: string, to: Ms): void => {
@@ -239,7 +237,22 @@ export const timeline = (
     const [kind = '', subject = ''] = key.split('\u0000');
     return { kind: laneKind(kind), subject, segments: list };
   });
-  const lanes = query.merged === true ? query.kinds.map((kind) => worstLane(kind, each)) : each;
+  return query.merged === true ? query.kinds.map((kind) => worstLane(kind, each)) : each;
+};
+
+/**
+ * Limits each lane to 2,000 segments. A merged lane gets coarser; of others, the oldest segments are dropped, and
+ * `truncated` is set.
+ */
+export const limited = (
+  all: readonly Lane[],
+  { from, to, merged = false }: Pick<TimelineQuery, 'from' | 'to' | 'merged'>,
+): { lanes: Lane[]; truncated: boolean } => {
+  const lanes = all.map((lane) =>
+    merged && lane.segments.length > MAX_SEGMENTS
+      ? coarsened(lane, (to - from) / (MAX_SEGMENTS / 2 - 1))
+      : lane,
+  );
   return {
     lanes: lanes
       .map((lane) => ({ ...lane, segments: lane.segments.slice(-MAX_SEGMENTS) }))
@@ -247,3 +260,10 @@ export const timeline = (
     truncated: lanes.some((lane) => lane.segments.length > MAX_SEGMENTS),
   };
 };
+
+/** The lanes of a range, within their limit. */
+export const timeline = (
+  start: Projection,
+  events: Iterable<NewEvent>,
+  query: TimelineQuery,
+): ReturnType<typeof limited> => limited(lanesOf(start, events, query), query);

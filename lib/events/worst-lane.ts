@@ -59,3 +59,22 @@ export const worstLane = (kind: LaneKind, lanes: readonly Lane[]): Lane => {
   }
   return { kind, subject: '', segments };
 };
+
+/** Joins neighbouring segments of a merged lane that are shorter than `stepMs`. The worst of them stands for all. */
+export const coarsened = (lane: Lane, stepMs: Ms): Lane => {
+  const isShort = ({ from, to }: Segment): boolean => to - from < stepMs;
+  const rankOf = ({ value }: Segment): number => VALUES[lane.kind].indexOf(value);
+  const segments: Segment[] = [];
+  for (const next of lane.segments) {
+    const last = segments.at(-1);
+    if (last === undefined || last.to !== next.from || !isShort(last) || !isShort(next)) {
+      segments.push(next);
+      continue;
+    }
+    const isWorse =
+      (rankOf(next) - rankOf(last) || Number(next.detail.count) - Number(last.detail.count)) > 0;
+    const { value, detail } = isWorse ? next : last;
+    segments[segments.length - 1] = { from: last.from, to: next.to, value, detail };
+  }
+  return { ...lane, segments };
+};

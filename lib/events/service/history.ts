@@ -1,8 +1,10 @@
+import { LRUCache } from 'lru-cache';
+
 import type { Lane } from '#lib/events/lane.ts';
 import { emptyProjection, projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection, ProjectionJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
-import { GAP_KINDS, kindsThatMove, subjectOf, timeline } from '#lib/events/timeline.ts';
+import { GAP_KINDS, kindsThatMove, lanesOf, limited, subjectOf, timeline } from '#lib/events/timeline.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { Event } from '#lib/model/event.ts';
@@ -15,8 +17,8 @@ import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { StorePeer, StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
-import { createRecentLevels } from './recent-levels.ts';
-import type { ReadLevels } from './recent-levels.ts';
+import { createRecentLanes } from './recent-lanes.ts';
+import type { ReadLanes } from './recent-lanes.ts';
 
 /** Reads of the past: the event log, and the projection at any point in time. */
 export interface HistoryReads extends StateReader {
@@ -26,11 +28,13 @@ export interface HistoryReads extends StateReader {
   /** `hasTooManyAlerts`: the lanes of alerts are left out. */
   timeline(query: TimelineQuery): Promise<{ lanes: Lane[]; truncated: boolean; hasTooManyAlerts?: boolean }>;
   /** The lanes of levels, for the one range that ends now and is asked for again and again. */
-  recentLevels: ReadLevels;
+  recentLevels: ReadLanes;
 }
 
 /** More alerts and changes of alerts take seconds to turn into lanes, while every other read of the log waits. */
 const MAX_ALERT_EVENTS = 20_000;
+/** How many queries are continued from their last result. */
+const RECENT_QUERIES = 32;
 const ALERT_KINDS = EVENT_KINDS.filter((kind) => kind.startsWith('alert.'));
 
 export const createHistoryReads = (reader: StateReader): HistoryReads => {
@@ -42,32 +46,58 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
   };
   const projectionAt = async (at: Ms): Promise<Projection> => {
     const from = await start(at);
+    // The few events that retention has kept don't tell the state of their time.
+    if (from.id === '0' && (await reader.deletedUntil()) !== null) return emptyProjection;
     return reduceAll(await reader.eventsUntil(from.id, at), from.projection);
   };
   const eventsOfLanes = async (after: string, query: TimelineQuery): Promise<Event[]> => {
-    const [kinds, subject] = [kindsThatMove(query.kinds), subjectOf(query)];
+    const [kinds, subject] = [kindsThatMove(query), subjectOf(query)];
     if (subject === null) return reader.eventsUntil(after, query.to, kinds);
     const own = await reader.eventsUntil(after, query.to, kinds, subject);
     const gaps = await reader.eventsUntil(after, query.to, GAP_KINDS);
     return [...own, ...gaps].sort((a, b) => Number(a.id) - Number(b.id));
   };
-  const timelineOf: HistoryReads['timeline'] = async (wanted) => {
-    // An earlier start has no checkpoint, so it would lack every node that was added before the cutoff.
-    const cutoff = Math.min(wanted.to, (await reader.deletedUntil()) ?? -Infinity);
-    const asked = { ...wanted, from: Math.max(wanted.from, cutoff) };
-    const from = await start(asked.from);
-    const ofAlerts = { from: asked.from, to: asked.to, kinds: ALERT_KINDS, cluster: null, node: null };
-    const hasTooManyAlerts =
-      asked.kinds.includes('alert') &&
-      from.projection.alerts.size + (await reader.countEvents(ofAlerts)) > MAX_ALERT_EVENTS;
-    const query = { ...asked, kinds: asked.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts) };
+  const replay = async <T>(
+    query: TimelineQuery,
+    draw: (start: Projection, events: Event[], query: TimelineQuery) => T,
+  ): Promise<T> => {
+    const from = await start(query.from);
     const events = await eventsOfLanes(from.id, query);
     const before = reduceAll(
       events.filter((event) => event.at < query.from),
       from.projection,
     );
     const during = events.filter((event) => event.at >= query.from);
-    return { ...timeline(before, during, query), hasTooManyAlerts };
+    return draw(before, during, query);
+  };
+  /** Open pages repeat their merged lanes, to which every node that came or went in the range has added events. */
+  const recent = new LRUCache<string, ReadLanes, TimelineQuery>({
+    max: RECENT_QUERIES,
+    memoMethod: (_key, _old, { context }) =>
+      createRecentLanes(reader, (from, to) => replay({ ...context, from, to }, lanesOf)),
+  });
+  // An earlier start has no checkpoint, so it would lack every node that was added before the cutoff.
+  const retainedFrom = async (from: Ms, to: Ms): Promise<Ms> =>
+    Math.max(from, Math.min(to, (await reader.deletedUntil()) ?? -Infinity));
+  const hasTooMany = async (from: Ms, to: Ms): Promise<boolean> =>
+    ((await reader.checkpointBefore(from))?.projection.alerts?.length ?? 0) +
+      (await reader.countEvents({ from, to, kinds: ALERT_KINDS, cluster: null, node: null })) >
+    MAX_ALERT_EVENTS;
+  /** @param isRepeated whether a range of this length is asked for again and again */
+  const timelineOf = async (
+    wanted: TimelineQuery,
+    isRepeated: boolean,
+  ): ReturnType<HistoryReads['timeline']> => {
+    const { to, cluster, node } = wanted;
+    const from = await retainedFrom(wanted.from, to);
+    const hasTooManyAlerts = wanted.kinds.includes('alert') && (await hasTooMany(from, to));
+    const kinds = wanted.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts);
+    const query = { ...wanted, from, kinds };
+    const key = JSON.stringify([to - wanted.from, cluster, node, kinds, wanted.merged]);
+    const drawn = isRepeated
+      ? limited(await recent.memo(key, { context: query })(from, to), query)
+      : await replay(query, timeline);
+    return { ...drawn, hasTooManyAlerts };
   };
   return {
     ...reader,
@@ -78,11 +108,9 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
       return reader.readEvents({ ...filter, clusterNodes }, ...page);
     },
     projectionAt: async (at) => projectionToJson(await projectionAt(at)),
-    timeline: timelineOf,
-    recentLevels: createRecentLevels(
-      reader,
-      async (from, to) => (await timelineOf({ from, to, cluster: null, node: null, kinds: ['level'] })).lanes,
-    ),
+    timeline: (query) => timelineOf(query, query.merged === true),
+    recentLevels: async (from, to) =>
+      (await timelineOf({ from, to, cluster: null, node: null, kinds: ['level'] }, true)).lanes,
   };
 };
 

@@ -11,7 +11,7 @@ import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
 import { createHistoryReads } from './history.ts';
-import { createRecentLevels } from './recent-levels.ts';
+import { createRecentLanes } from './recent-lanes.ts';
 
 const MINUTE = 60_000;
 const RANGE = 20 * MINUTE;
@@ -93,11 +93,81 @@ test('recent levels are those of the whole timeline, also with gaps and late eve
   );
 });
 
+const nodeAt = (at: number, node: string, state: string): NewEvent => ({
+  ...eventAt(at, state === 'gone' ? 'node.removed' : 'node.added', state === 'gone' ? {} : { state }),
+  node,
+});
+const overview = (to: number) =>
+  ({ from: to - RANGE, to, cluster: null, node: null, kinds: ['state', 'alert'], merged: true }) as const;
+
+test('a merged lane that is asked for again is that of a first request', async () => {
+  const change = fc.record({
+    afterMs: fc.constantFrom(1, 1000, MINUTE, 5 * MINUTE),
+    what: fc.constantFrom('up', 'up', 'down', 'unknown', 'gone', 'restart', 'offline', 'online'),
+    node: fc.constantFrom('a', 'b', 'c'),
+    isStoredLate: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(change, { minLength: 25 }), async (changes) => {
+      await using open = new AsyncDisposableStack();
+      const { writer, history } = await openLog(open);
+      const waiting: NewEvent[] = [];
+      let now = 2 * RANGE;
+      for (const { afterMs, what, node, isStoredLate } of changes) {
+        const lastAt = now;
+        now += afterMs;
+        if (what === 'restart') waiting.push(eventAt(now, 'monitor.started', { lastAliveAt: lastAt }));
+        else if (what === 'offline' || what === 'online')
+          waiting.push(
+            eventAt(now, 'monitor.isolated', { isolatedSince: what === 'online' ? null : lastAt }),
+          );
+        else waiting.push(nodeAt(now, node, what));
+        if (!isStoredLate) await writer.appendEvents(waiting.splice(0));
+        assert.deepEqual(
+          await history.timeline(overview(now + 1)),
+          await createHistoryReads(history).timeline(overview(now + 1)),
+        );
+      }
+    }),
+    { seed: 1, numRuns: 30, endOnFailure: true },
+  );
+});
+
+test('after thousands of replaced nodes, a merged lane still has its outage, and a refresh reads few events', async () => {
+  await using open = new AsyncDisposableStack();
+  const { writer, history: log } = await openLog(open);
+  const churn = Array.from({ length: 3000 }, (_, i) => [
+    nodeAt(1000 + i * 300, `p${i}`, i === 7 ? 'down' : 'up'),
+    nodeAt(1100 + i * 300, `p${i}`, 'gone'),
+  ]);
+  const events = await writer.appendEvents([nodeAt(1, 'stays', 'up'), ...churn.flat()]);
+  const { id: eventId, at } = events.at(-1) ?? assert.fail();
+  await writer.putCheckpoint({ eventId, at, projection: await log.projectionAt(at) });
+  let read = 0;
+  const history = createHistoryReads({
+    ...log,
+    eventsUntil: async (...query) => {
+      const found = await log.eventsUntil(...query);
+      read += found.length;
+      return found;
+    },
+  });
+  await history.timeline(overview(RANGE));
+  read = 0;
+  await writer.appendEvents([nodeAt(RANGE - 5, 'late', 'up')]);
+  const { lanes, truncated } = await history.timeline(overview(RANGE + 1));
+  const segments = lanes.flatMap((lane) => lane.segments);
+  const down = segments.filter(({ value }) => value === 'down');
+  assert.deepEqual([read, truncated, segments[0]?.from, down.length], [1, false, 1, 1]);
+  assert.ok(down.every(({ from, to }) => from <= 3100 && to >= 3200 && to - from < RANGE / 400));
+  assert.ok(segments.every(({ from }, i) => i === 0 || from === segments[i - 1]?.to));
+});
+
 test('a range that moves on is read once, and then only at its end', async () => {
   await using open = new AsyncDisposableStack();
   const { writer, history, levels } = await openLog(open);
   const minutesRead: number[] = [];
-  const recent = createRecentLevels(history, (from, to) => {
+  const recent = createRecentLanes(history, (from, to) => {
     minutesRead.push((to - from) / MINUTE);
     return levels(from, to);
   });
@@ -107,7 +177,7 @@ test('a range that moves on is read once, and then only at its end', async () =>
     const [lane] = await recent(now - RANGE, now);
     assert.deepEqual([lane?.segments.length, lane?.segments.at(-1)?.value], [i + 1, level]);
   }
-  assert.deepEqual(minutesRead, [20, 2, 2]);
+  assert.deepEqual(minutesRead, [20, 1, 1]);
 });
 
 test('the levels of an erased cluster are forgotten', async () => {

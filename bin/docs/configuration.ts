@@ -69,7 +69,7 @@ export const configurationPage = (keys: readonly Key[]): string => {
   return page('Configuration', [
     '`quorate.yml` is a `prometheus.yml` with more blocks, all of them optional. For the keys that Quorate shares with them, see the documentation of [Prometheus](https://prometheus.io/docs/prometheus/latest/configuration/configuration/) and [Alertmanager](https://prometheus.io/docs/alerting/latest/configuration/).',
     'Quorate reloads the file when it changes, on `POST /-/reload` and on SIGHUP. If the new file is invalid, the previous configuration stays active, and the error names the file and line. An unknown key is an error. Names of files are relative to the configuration file.',
-    'A duration looks like `500ms`, `1m30s` or `15d`, and a size like `64MB`, in powers of 1,024. `[]` stands for an entry of a list.',
+    'A duration looks like `500ms`, `1m30s` or `15d`, and a size like `64MB`, in powers of 1,024. You can also [type them as you would say them](../operations.md#values-in-the-file). `[]` stands for an entry of a list.',
     'Editors can complete keys from the [JSON Schema](quorate.schema.json). It checks the structure; `quorate check-config FILE` also checks values and the files that they name.',
     ...[...Map.groupBy(keys, ({ path }) => path[0])].flatMap(([block, all]) => [
       `## ${block}`,

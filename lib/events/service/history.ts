@@ -33,11 +33,13 @@ export interface HistoryReads extends StateReader {
 
 /** More alerts and changes of alerts take seconds to turn into lanes, while every other read of the log waits. */
 const MAX_ALERT_EVENTS = 20_000;
-/** How many queries are continued from their last result. */
-const RECENT_QUERIES = 32;
 const ALERT_KINDS = EVENT_KINDS.filter((kind) => kind.startsWith('alert.'));
 
-export const createHistoryReads = (reader: StateReader): HistoryReads => {
+/** Open pages repeat their merged lanes, to which every node that came or went in the range has added events. */
+const recentQueries = (): LRUCache<string, ReadLanes> => new LRUCache({ max: 32 });
+
+/** @param recent must be cleared when the log has lost events, except by retention */
+export const createHistoryReads = (reader: StateReader, recent = recentQueries()): HistoryReads => {
   const start = async (at: Ms): Promise<{ projection: Projection; id: string }> => {
     const checkpoint = await reader.checkpointBefore(at);
     return checkpoint === null
@@ -70,12 +72,12 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
     const during = events.filter((event) => event.at >= query.from);
     return draw(before, during, query);
   };
-  /** Open pages repeat their merged lanes, to which every node that came or went in the range has added events. */
-  const recent = new LRUCache<string, ReadLanes, TimelineQuery>({
-    max: RECENT_QUERIES,
-    memoMethod: (_key, _old, { context }) =>
-      createRecentLanes(reader, (from, to) => replay({ ...context, from, to }, lanesOf)),
-  });
+  const continued = (key: string, query: TimelineQuery): Promise<Lane[]> => {
+    const read =
+      recent.get(key) ?? createRecentLanes(reader, (from, to) => replay({ ...query, from, to }, lanesOf));
+    recent.set(key, read);
+    return read(query.from, query.to);
+  };
   // An earlier start has no checkpoint, so it would lack every node that was added before the cutoff.
   const retainedFrom = async (from: Ms, to: Ms): Promise<Ms> =>
     Math.max(from, Math.min(to, (await reader.deletedUntil()) ?? -Infinity));
@@ -94,9 +96,7 @@ export const createHistoryReads = (reader: StateReader): HistoryReads => {
     const kinds = wanted.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts);
     const query = { ...wanted, from, kinds };
     const key = JSON.stringify([to - wanted.from, cluster, node, kinds, wanted.merged]);
-    const drawn = isRepeated
-      ? limited(await recent.memo(key, { context: query })(from, to), query)
-      : await replay(query, timeline);
+    const drawn = isRepeated ? limited(await continued(key, query), query) : await replay(query, timeline);
     return { ...drawn, hasTooManyAlerts };
   };
   return {
@@ -126,14 +126,23 @@ export const createHistory = (): ThreadContent => {
         .suspect()
         .catch(() => undefined),
   );
-  const served: StoreReaderPeer = { readFrom: ({ state }) => moveTo(state) };
+  const recent = recentQueries();
+  const served: StoreReaderPeer = {
+    readFrom: ({ state }) => {
+      moveTo(state);
+      recent.clear();
+    },
+  };
   const store = createPeerLink<Pick<StorePeer, 'suspect'>>('store', served);
-  const reads = createHistoryReads(reader);
+  const reads = createHistoryReads(reader, recent);
   return {
     services: { history: reads },
     attach: (peer, port) => {
       if (peer === 'store') store.connect(port);
-      else if (peer === 'data') link(port, reads);
+      else if (peer === 'data') {
+        recent.clear(); // events are only erased while that thread is stopped
+        link(port, reads);
+      }
     },
     run: async (signal) => {
       await untilAborted(signal);

@@ -3,14 +3,18 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
+import { MessageChannel } from 'node:worker_threads';
 
 import fc from 'fast-check';
 
 import type { NewEvent } from '#lib/model/event.ts';
+import { link } from '#lib/runtime/rpc.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
+import type { StoreReaderPeer } from '#lib/storage/store-peer.ts';
 import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
-import { createHistoryReads } from './history.ts';
+import { createHistory, createHistoryReads } from './history.ts';
+import type { HistoryReads } from './history.ts';
 import { createRecentLanes } from './recent-lanes.ts';
 
 const MINUTE = 60_000;
@@ -54,7 +58,7 @@ const openLog = async (open: AsyncDisposableStack) => {
   const history = createHistoryReads(open.adopt(openStateReader(folder), (each) => each.close()));
   const levels = async (from: number, to: number) =>
     (await history.timeline({ from, to, cluster: null, node: null, kinds: ['level'] })).lanes;
-  return { writer, history, levels };
+  return { folder, writer, history, levels };
 };
 
 const step = fc.record({
@@ -182,9 +186,18 @@ test('a range that moves on is read once, and then only at its end', async () =>
 
 test('the levels of an erased cluster are forgotten', async () => {
   await using open = new AsyncDisposableStack();
-  const { writer, history } = await openLog(open);
+  const { folder, writer, history } = await openLog(open);
+  const thread = createHistory();
+  const attach = <Peer extends object>(name: 'store' | 'data') => {
+    const { port1, port2 } = open.adopt(new MessageChannel(), ({ port1: port }) => port.close());
+    thread.attach?.(name, port1);
+    return link<Peer>(port2, {}).remote;
+  };
+  open.defer(async () => thread.run?.(AbortSignal.abort()));
+  await attach<StoreReaderPeer>('store').readFrom({ state: path.join(folder, 'state.db'), head: '' });
+  let reads = attach<HistoryReads>('data');
   const clustersAt = async (to: number) =>
-    (await history.recentLevels(to - RANGE, to)).map(({ subject }) => subject);
+    (await reads.recentLevels(to - RANGE, to)).map(({ subject }) => subject);
   await writer.appendEvents([levelAt(MINUTE, 'own', 'healthy'), levelAt(2 * MINUTE, 'sample', 'lost')]);
   assert.deepEqual(await clustersAt(RANGE), ['own', 'sample']);
   await writer.erase({
@@ -193,5 +206,6 @@ test('the levels of an erased cluster are forgotten', async () => {
     rewrite: (same) => same,
     change: {},
   });
+  reads = attach<HistoryReads>('data');
   assert.deepEqual(await clustersAt(RANGE + 1), ['own']);
 });

@@ -17,8 +17,6 @@ const ANY_EVENT = { kinds: [], cluster: null, node: null };
 interface Known {
   readonly from: Ms;
   readonly to: Ms;
-  /** How many the log had in that range. */
-  readonly events: number;
   readonly lastEventId: string;
   readonly lanes: readonly Lane[];
 }
@@ -58,19 +56,21 @@ const joined = (older: readonly Lane[], from: Ms, at: Ms, newer: readonly Lane[]
   return [...lanes.values()];
 };
 
-/** For a range that moves on with time: `read` is only asked for the part that is new, or that new events have changed. */
+/**
+ * For a range that moves on with time: `read` is only asked for the part that is new, or that new events have changed.
+ * It doesn't notice that events were erased.
+ */
 export const createRecentLanes = (
   log: Pick<StateReader, 'countEvents' | 'readEvents' | 'lastEventId'>,
   read: ReadLanes,
 ): ReadLanes => {
   let last: Known | null = null;
-  /** Events may have been stored late or erased, and a gap is only known after it has begun. */
-  const holdsUntil = async ({ from, to, events, lastEventId }: Known): Promise<Ms> => {
+  /** Events may have been stored late, and a gap is only known after it has begun. */
+  const holdsUntil = async ({ to, lastEventId }: Known): Promise<Ms> => {
     const late = await log.readEvents({ ...ANY_EVENT, from: null, to }, MAX_LATE, lastEventId, 'oldest');
     const holds =
       late.next === null &&
       !late.events.some(({ kind }) => GAP_KINDS.includes(kind)) &&
-      (await log.countEvents({ ...ANY_EVENT, from, to })) === events + late.events.length &&
       (await log.countEvents({ ...ANY_EVENT, kinds: GAP_KINDS, from: to, to: null })) === 0;
     return holds ? Math.min(to, ...late.events.map(({ at }) => at)) : -Infinity;
   };
@@ -78,7 +78,6 @@ export const createRecentLanes = (
     const known = last;
     // Read first, so that the next call notices what is stored during this one.
     const lastEventId = await log.lastEventId();
-    const events = await log.countEvents({ ...ANY_EVENT, from, to });
     const at = known === null ? from : Math.min(to - 1, await holdsUntil(known));
     const lanes =
       known !== null && known.from <= from && from < at
@@ -86,7 +85,7 @@ export const createRecentLanes = (
         : await read(from, to);
     // While the monitor is offline, these lanes end early, and an observer's report may still extend them.
     const isObserved = lanes.some(({ kind, segments }) => kind !== 'alert' && segments.at(-1)?.to === to);
-    last = isObserved ? { from, to, events, lastEventId, lanes } : null;
+    last = isObserved ? { from, to, lastEventId, lanes } : null;
     return lanes;
   };
 };

@@ -11,5 +11,9 @@ test('a time in a sentence has its date once it is not of today', (t) => {
   const written = (): string => textDto(message('incidents.ended', { endedAt: iso(at) }), 'en').text;
   assert.equal(written(), 'Everything recovered at 11:04:35.');
   t.mock.timers.setTime(at + 20 * 86_400_000);
-  assert.match(written(), /(?:Mar 3|3 Mar), 11:04:35/);
+  assert.equal(written(), 'Everything recovered at 3 Mar, 11:04:35.');
+  assert.equal(
+    textDto(message('incidents.replay', { startAt: '3 Mar, 11:04:35' }), 'en').text,
+    'Replay from 3 Mar, 11:04:35',
+  );
 });

@@ -35,7 +35,8 @@ const instantOf = (
   timeZone: string | undefined,
 ): string => {
   const at = new Date(text);
-  return Number.isNaN(at.getTime()) ? text : writeInstant(at, lang, today, timeZone);
+  // Some callers pass a time that is already written, and `Date` would take `3 Jan, 12:00` for one of 2001.
+  return !/^\d{4}-/.test(text) || Number.isNaN(at.getTime()) ? text : writeInstant(at, lang, today, timeZone);
 };
 
 /** Names come from outside. An unknown value is shown as a question mark, never as a zero or an empty text. */

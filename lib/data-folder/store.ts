@@ -1,6 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 
-import { keptForIncidents } from '#lib/incidents/kept-events.ts';
+import { keptForIncidents } from '#lib/incidents/service/kept-events.ts';
 import type { SampleStorePeer } from '#lib/metrics/storage/store-peer.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { SampleRun } from '#lib/model/sample-cluster.ts';

@@ -15,7 +15,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
-import { keptForIncidents } from '../kept-events.ts';
+import { keptForIncidents } from '../service/kept-events.ts';
 import { readIncident, readIncidents } from './incidents.ts';
 import type { IncidentPageDto } from './schema.ts';
 

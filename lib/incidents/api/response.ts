@@ -5,7 +5,7 @@ import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { resolvedAlertOf, respondsTo, RESPONSE_KINDS } from '../first-responses.ts';
-import { incidentIdOf } from '../kept-events.ts';
+import { incidentIdOf } from '../service/kept-events.ts';
 import type { IncidentPageDto } from './schema.ts';
 import type { IncidentServices } from './services.ts';
 

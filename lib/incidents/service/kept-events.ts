@@ -2,8 +2,8 @@ import { afterMerges } from '#lib/events/merges.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { ChooseKept, EventFilter } from '#lib/storage/state/state-store.ts';
 
-import { resolvedAlertOf, respondsTo, RESPONSE_KINDS } from './first-responses.ts';
-import type { IncidentAlert } from './first-responses.ts';
+import { resolvedAlertOf, respondsTo, RESPONSE_KINDS } from '../first-responses.ts';
+import type { IncidentAlert } from '../first-responses.ts';
 
 const PAGE = 1000;
 

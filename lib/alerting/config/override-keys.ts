@@ -22,7 +22,7 @@ export const overrideKeys = z.array(
       clusters: clusters.describe('The clusters or jobs that it applies to. By default, all.'),
       for: duration.optional().describe('How long the condition must hold.'),
       threshold: z
-        .union([z.number(), z.string()])
+        .union([z.string(), z.number()])
         .optional()
         .describe(
           'What its value is compared with, such as `70%` or `14d`. A number alone has the unit of its expression.',

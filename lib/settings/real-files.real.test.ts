@@ -154,8 +154,8 @@ const MISTAKES = [
   ],
   ['scrape_configs:\n  - job_name: a\n    scheme: ftp', /^3:5: .*\.scheme: .*"http"\|"https"/],
   [
-    'scrape_configs:\n  - job_name: a\n    scrape_interval: 1.5m',
-    /^3:5: .* isn’t a valid duration: 1\.5m\. Examples: 15s/,
+    'scrape_configs:\n  - job_name: a\n    scrape_interval: 90',
+    /^3:5: .* isn’t a valid duration: 90\. Examples: 15s/,
   ],
   [
     'scrape_configs:\n  - job_name: a\n    relabel_config: []',

@@ -20,7 +20,7 @@ import { stateWrites } from './writes.ts';
 const MANY_EVENTS = 50_000;
 
 /** How large a database of an earlier release may be to be rewritten: while alerts wait for it, and at the start. */
-const REWRITTEN_BYTES = { running: 32 * 2 ** 20, starting: 512 * 2 ** 20 };
+const REWRITTEN_BYTES = { running: 32 * 2 ** 20, starting: 256 * 2 ** 20 };
 
 const SQLITE: Dialect = {
   unique: (column) => sql.ref(column),

@@ -10,7 +10,8 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { GroupSettingsDto, RuleGroupDto } from '#lib/alerting/rules/api/schema.ts';
-import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 import { request } from '#lib/view/client/http.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
 
@@ -46,8 +47,8 @@ const DAY_MS = 86_400_000;
 const readForm = (
   form: Form,
 ): { settings: GroupSettingsDto } | { errors: Partial<Record<keyof Form, MessageCode>> } => {
-  const intervalMs = parseDuration(form.interval.trim());
-  const queryOffsetMs = parseDuration(form.offset.trim());
+  const intervalMs = parseSpan(form.interval);
+  const queryOffsetMs = parseSpan(form.offset);
   const limit = /^\d{1,9}$/.test(form.limit.trim()) ? Number(form.limit) : null;
   const labels = fromLines(form.labels);
   const isInterval = intervalMs !== null && intervalMs >= MIN_INTERVAL_MS && intervalMs <= DAY_MS;

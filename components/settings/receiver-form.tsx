@@ -14,7 +14,8 @@ import type {
 } from '#lib/alerting/receivers/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { MessagePreview } from './message-preview.tsx';
@@ -94,10 +95,10 @@ const draftOf = (fields: Fields, form: ReceiverFormDto | undefined): ReceiverDra
   matchers: list(fields.matchers, /\n/),
   groupBy: list(fields.groupBy, /[\s,]+/),
   byIncident: fields.byIncident,
-  groupWaitMs: parseDuration(fields.groupWait) ?? 0,
-  groupIntervalMs: parseDuration(fields.groupInterval) ?? 0,
-  repeatIntervalMs: parseDuration(fields.repeatInterval) ?? 0,
-  escalateAfterMs: parseDuration(fields.escalateAfter) ?? 0,
+  groupWaitMs: parseSpan(fields.groupWait) ?? 0,
+  groupIntervalMs: parseSpan(fields.groupInterval) ?? 0,
+  repeatIntervalMs: parseSpan(fields.repeatInterval) ?? 0,
+  escalateAfterMs: parseSpan(fields.escalateAfter) ?? 0,
   sendResolved: fields.sendResolved,
 });
 
@@ -111,7 +112,7 @@ const freeName = (name: string, taken: readonly string[]): string => {
   return free;
 };
 
-const isSpan = (text: string): boolean => parseDuration(text.trim()) !== null;
+const isSpan = (text: string): boolean => parseSpan(text) !== null;
 
 const SPANS = [
   ['groupWait', 'ui.receiver.group-wait'],

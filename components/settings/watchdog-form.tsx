@@ -7,7 +7,8 @@ import { fromLines, toLines } from '#components/rules/label-text.ts';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/alerting/watchdogs/api/schema.ts';
-import { formatDuration, parseDuration } from '#lib/model/time.ts';
+import { formatDuration } from '#lib/model/time.ts';
+import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 import { request } from '#lib/view/client/http.ts';
 
 const KINDS = ['period', 'cron'] as const;
@@ -39,7 +40,7 @@ export const WatchdogForm = ({
     onChange: ({ target }: { target: { value: string } }) => setTexts({ ...texts, [name]: target.value }),
   });
   const spanOf = (text: string): number => {
-    const ms = parseDuration(text.trim());
+    const ms = parseSpan(text);
     if (ms === null) throw new Error(t('watchdogs.bad-duration', { text }));
     return ms;
   };

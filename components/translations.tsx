@@ -43,6 +43,10 @@ const TranslationsContext = createContext<Translations | null>(null);
 
 const never = (): (() => void) => () => undefined;
 
+/** Until hydration. The server and the browser agree on the day in that zone, except in the moment of midnight. */
+const servedTranslator = (lang: Lang, catalog: Catalog, zone: string): Translate =>
+  createTranslator(lang, catalog, new Date(), zone);
+
 export const LangProvider = ({
   value: lang,
   timeZone,
@@ -65,7 +69,7 @@ export const LangProvider = ({
   );
   const translations = useMemo((): Translations => {
     const translatorFor = (day: Date): Translate => createTranslator(lang, catalog, day, timeZone);
-    const early = serverZone === undefined ? null : createTranslator(lang, catalog, undefined, serverZone);
+    const early = serverZone === undefined ? null : servedTranslator(lang, catalog, serverZone);
     const noon = Date.parse(`${today}T12:00Z`);
     const translateToday =
       today === null ? early : translatorFor(new Date(noon - zoneOffsetMs(noon, timeZone)));
@@ -73,7 +77,8 @@ export const LangProvider = ({
       lang,
       timeZone,
       nameOf: namesBy(NO_TITLES),
-      translate: createTranslator(lang, catalog, undefined, timeZone),
+      translate:
+        (today === null ? null : translateToday) ?? createTranslator(lang, catalog, undefined, timeZone),
       translatorFor,
       write: (text, nameOf) => translateToday?.(text, nameOf) ?? text.text,
     };

@@ -66,8 +66,8 @@ export const IncidentHistory = ({
   const { clock } = useTimes();
   const { mayChange } = useRights();
   const { isPast } = useInstant();
-  const { id, history } = incident;
-  const opened = history.find(({ kind }) => kind === 'incident.opened')?.at ?? incident.since;
+  const { id, history, expiredUntil, haveNotesExpired } = incident;
+  const opened = expiredUntil ?? history.find(({ kind }) => kind === 'incident.opened')?.at ?? incident.since;
   return (
     <section>
       <SectionHead title={t('incidents.what')} />
@@ -76,6 +76,11 @@ export const IncidentHistory = ({
           <Row key={point.event?.id ?? `${point.at} ${JSON.stringify(point.text)}`} point={point} />
         ))}
       </ol>
+      {expiredUntil !== null && (
+        <p className="note">
+          {t('incidents.expired', { until: expiredUntil, notes: haveNotesExpired ? 'lost' : 'kept' })}
+        </p>
+      )}
       <div className="mt-3 flex flex-wrap gap-2">
         {!isPast && mayChange(incident.clusters.map((cluster) => cluster.id)) && (
           <NoteButton id={id} refresh={refresh} />

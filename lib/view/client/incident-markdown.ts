@@ -44,13 +44,14 @@ export const incidentMarkdown = (
     }).format(new Date(at));
   const span = (ms: number): string => writeSpan(Math.floor(ms / 1000) * 1000, lang);
   const until = Date.parse(endedAt ?? incident.at);
+  const never = word(incident.haveNotesExpired ? 'ui.state.unknown' : 'incidents.nobody');
   const facts: readonly (readonly [MessageCode, string | null])[] = [
     ['incidents.impact', summary.impact.map(write).join(between) || null],
     ['incidents.cause', summary.cause.map(write).join(between) || null],
     ['summary.next', summary.next && write(summary.next)],
     ['incidents.started', day(since)],
-    ['incidents.notified', notifiedAt === null ? word('incidents.nobody') : day(notifiedAt)],
-    ['incidents.acknowledged', acknowledgedAt === null ? word('incidents.nobody') : day(acknowledgedAt)],
+    ['incidents.notified', notifiedAt === null ? never : day(notifiedAt)],
+    ['incidents.acknowledged', acknowledgedAt === null ? never : day(acknowledgedAt)],
     ['incidents.recovered-at', endedAt === null || incident.isUnmonitored ? null : day(endedAt)],
     ['incidents.lasted', span(until - began.getTime())],
     ['incidents.owner', owner === null ? word('incidents.no-owner') : escaped(owner)],

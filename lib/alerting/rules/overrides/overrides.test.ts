@@ -9,6 +9,7 @@ import { allGroups } from '../service/rule-groups.ts';
 import type { FileOverride } from './overrides.ts';
 import { thresholdOf, withThreshold } from './threshold.ts';
 import { variantsOf } from './variants.ts';
+import { overrideWarnings } from './warnings.ts';
 
 const cluster = (id: string) => [id, { id, members: [{ node: `${id}-1` }, { node: 'shared' }] }] as const;
 const topology = { clusters: new Map([cluster('a'), cluster('b')]), nodes: new Map() } as unknown as Topology;
@@ -56,6 +57,14 @@ test('warnings about the same outage wait as long as NodeDown, and say so', () =
   assert.match(of('a-1').annotations.description ?? '', /suspect for 2 minutes\.$/);
   assert.equal(ruleAfter('QuorumLost', overrides)('a-1').forMs, 0);
   assert.equal(ruleAfter('NodeSuspect', overrides, [{ alert: 'NodeSuspect', forMs: 5 }])('a-1').forMs, 5);
+});
+
+test('a threshold of seconds in place of days gets a warning', () => {
+  const codesOf = (threshold: number): string[] => {
+    const rule = ruleAfter('CertificateExpiring', [], [{ alert: 'CertificateExpiring', threshold }])('a-1');
+    return overrideWarnings(rule, new Set(), new Set()).map(({ code }) => code);
+  };
+  assert.deepEqual([30, 3600, 604_800].map(codesOf), [['rule.unlikely-threshold'], [], []]);
 });
 
 test('every threshold of a built-in rule can be replaced', () => {

@@ -39,9 +39,10 @@ const withSummary = (
   message: WebhookPayload,
   summary: Summary | undefined,
   nameOf: NameOf,
+  today: Date,
 ): WebhookPayload => {
   if (summary === undefined || message.status !== 'firing') return message;
-  const render = (text: Text): string => inEnglish(text, nameOf);
+  const render = (text: Text): string => inEnglish(text, nameOf, today);
   const title = render(summary.title);
   const affected = summary.subjects
     .flatMap(({ kind, name }) => (kind === 'cluster' || kind === 'service' ? nameOf(kind, name) : []))
@@ -87,6 +88,7 @@ export const outboxRow = (
           webhookPayload(withTitles(notification, named), receiver.name, externalUrl, integration.maxAlerts),
           summary,
           namesBy(named.naming.titles),
+          new Date(at),
         ),
         integration: group.integration,
         dedupKey: group.dedupKey,

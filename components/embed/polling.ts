@@ -4,7 +4,7 @@ import type { EmbedDto } from '#lib/embeds/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Address } from '#lib/view/api.ts';
 import { getAgedJson } from '#lib/view/client/http.ts';
-import { syncClock } from '#lib/view/client/server-clock.ts';
+import { browserNow, syncClock } from '#lib/view/client/server-clock.ts';
 
 export interface PanelSnapshot {
   readonly data: EmbedDto;
@@ -16,7 +16,7 @@ const TIMEOUT_MS = 10_000;
 
 export const readSnapshot = async (address: Address<EmbedDto>): Promise<PanelSnapshot> => {
   const { data, ageMs } = await getAgedJson(address, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-  const readAt = Date.now() - ageMs;
+  const readAt = browserNow() - ageMs;
   if (!data.past) syncClock(data.at, readAt);
   return { data, readAt };
 };

@@ -1,5 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 
+import { browserNow } from '#lib/view/client/server-clock.ts';
+
 const SETTLED_MS = 5000;
 
 /**
@@ -19,13 +21,13 @@ export const useSettled = (
   const key = wanted.join('\n');
   const isSame = shown.ids.join('\n') === key;
   useEffect(() => {
-    changedAt.current = Date.now();
+    changedAt.current = browserNow();
   }, [shown]);
   useEffect(() => {
     if (isSame || isHeld) return undefined;
     const timer = setTimeout(
       () => show({ ids: key === '' ? [] : key.split('\n'), subject }),
-      Math.max(0, changedAt.current + SETTLED_MS - Date.now()),
+      Math.max(0, changedAt.current + SETTLED_MS - browserNow()),
     );
     return () => clearTimeout(timer);
   }, [isHeld, isSame, key, subject]);

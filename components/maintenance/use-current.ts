@@ -10,6 +10,7 @@ import { extend } from '#lib/view/api.ts';
 import type { Address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
 import { isEmpty, stopAddress } from '#lib/view/selection.ts';
+import { browserNow } from '#lib/view/client/server-clock.ts';
 
 const REFRESH_MS: Ms = 1000;
 /** After a slow answer, the next one must come before that one is too old. */
@@ -41,7 +42,7 @@ export const useCurrent = <Answer>(question: Address<Answer> | null, isDated = f
     let timer: ReturnType<typeof setTimeout> | undefined;
     const askedAt = performance.now();
     const read = async (): Promise<void> => {
-      const at = Date.now();
+      const at = browserNow();
       const sent = isDated
         ? extend(asked, { askedAgoMs: String(Math.floor(performance.now() - askedAt)) })
         : asked;
@@ -53,7 +54,7 @@ export const useCurrent = <Answer>(question: Address<Answer> | null, isDated = f
           );
       if (!isWanted) return;
       setLast({ ...result, asked, askedAt, at });
-      timer = setTimeout(() => void read(), Math.max(PAUSE_MS, at + REFRESH_MS - Date.now()));
+      timer = setTimeout(() => void read(), Math.max(PAUSE_MS, at + REFRESH_MS - browserNow()));
     };
     void read();
     return () => {

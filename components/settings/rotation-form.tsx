@@ -9,6 +9,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { ReceiverDto, RotationDraftDto, RotationDto } from '#lib/alerting/receivers/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { localInput } from '#lib/view/format/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 type Receivers = readonly Pick<ReceiverDto, 'id' | 'name'>[];
 
@@ -79,7 +80,7 @@ const Overrides = ({
 };
 
 /** The last full hour, without a time zone. */
-const thisHour = (): string => `${localInput(new Date()).slice(0, 13)}:00`;
+const thisHour = (): string => `${localInput(new Date(serverNow())).slice(0, 13)}:00`;
 
 /** Edits an on-call rotation: who takes turns, when they hand over, and who stands in. */
 export const RotationForm = ({

@@ -12,7 +12,7 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { LazyAddDialog } from '#components/settings/add-button.tsx';
 import { LangProvider, TitlesProvider, useTranslations } from '#components/translations.tsx';
 import type { Lang } from '#lib/messages/lang.ts';
-import { syncClock } from '#lib/view/client/server-clock.ts';
+import { browserNow, syncClock } from '#lib/view/client/server-clock.ts';
 
 import { Canary } from './canary.tsx';
 import { LazyOverlay, onDemand } from './on-demand.tsx';
@@ -254,7 +254,7 @@ const syncWithPage = (first: FirstSnapshot | null): void => {
     page instanceof PerformanceNavigationTiming && page.responseStart > 0
       ? performance.now() - page.responseStart
       : 0;
-  syncClock(first.status.at, Date.now() - Math.floor(ageMs));
+  syncClock(first.status.at, browserNow() - Math.floor(ageMs));
 };
 
 /** Everything around a page: navigation, top bar, drawers, language and the live snapshot. */

@@ -1,6 +1,6 @@
 import { createContext, use, useSyncExternalStore } from 'react';
 
-import { toServerTime } from '#lib/view/client/server-clock.ts';
+import { browserNow, toServerTime } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
 
@@ -10,9 +10,9 @@ const listeners = new Set<() => void>();
 
 const subscribe = (listener: () => void): (() => void) => {
   listeners.add(listener);
-  now = Date.now();
+  now = browserNow();
   timer ??= setInterval(() => {
-    now = Date.now();
+    now = browserNow();
     for (const each of listeners) each();
   }, 1000);
   return () => {

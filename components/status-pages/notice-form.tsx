@@ -11,6 +11,7 @@ import { INCIDENT_STATES, MAINTENANCE_STATES } from '#lib/status-pages/api/schem
 import type { Notice, StatusPage, UpdateDraft } from '#lib/status-pages/api/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { localInput } from '#lib/view/format/time.ts';
+import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { ChangeForm, PublicText } from './change-form.tsx';
 
@@ -67,7 +68,7 @@ export const UpdateForm = ({ notice, onDone }: { notice: Notice; onDone: () => v
 };
 
 /** The start of a later hour. */
-const inHours = (hours: number): number => (Math.floor(Date.now() / HOUR_MS) + hours) * HOUR_MS;
+const inHours = (hours: number): number => (Math.floor(serverNow() / HOUR_MS) + hours) * HOUR_MS;
 const minuteInput = (at: string | number): string => localInput(new Date(at)).slice(0, -3);
 
 /** Announces an incident or a maintenance, or corrects a notice. No text of Quorate's own incident is copied. */

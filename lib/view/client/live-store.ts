@@ -12,7 +12,7 @@ import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
 import { NO_NAMING } from '#lib/model/titles.ts';
 import type { Naming } from '#lib/model/titles.ts';
 
-import { syncClock } from './server-clock.ts';
+import { browserNow, syncClock } from './server-clock.ts';
 
 /** The state that every page shows. Each frame creates a new object, so that React detects the change. */
 export interface Snapshot {
@@ -138,7 +138,7 @@ const set = (next: Snapshot): void => {
 };
 
 const take = ({ kind, data = '' }: Frame): void => {
-  const now = Date.now();
+  const now = browserNow();
   if (kind === 'lost') set({ ...snapshot, connected: false });
   else if (kind === 'rejected') set({ ...snapshot, connected: false, rejected: true });
   else if (kind === 'snapshot') set(applySnapshot(snapshot, JSON.parse(data) as StreamSnapshot, now)); // same build on both ends

@@ -214,6 +214,7 @@ series:
   quorate_node_down_limit_phi: The φ at which the node is down.
   quorate_node_silent_seconds: How long it has been silent, by `monitor`.
   quorate_node_time_to_down_seconds: The time until silence makes it down.
+  quorate_node_host_info: Always 1, with the `instance` of the node exporter on its host, and without `zone` and `host`. Absent if none is scraped.
   quorate_node_withheld: 1 while it is on hold.
   quorate_node_degraded: 1 while it is [degraded](../detection.md#degraded-nodes), and otherwise absent.
   quorate_node_unstable: 1 while it is [unstable](../detection.md#crash-loops-and-flapping), and otherwise absent.

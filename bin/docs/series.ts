@@ -11,6 +11,7 @@ const WRITERS = [
   'lib/{alerting,detection,maintenance,sites,systems}/**/*.ts',
   'lib/model/targets/certificate.ts',
   'lib/model/service.ts',
+  'lib/model/rules/host-queries.ts',
 ];
 /** A name as a whole string or as a key. */
 const NAME = /(?<=')quorate_\w+(?=')|\bquorate_\w+(?=:)/g;

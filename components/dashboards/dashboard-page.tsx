@@ -208,6 +208,7 @@ const Dashboard = ({ stored, refresh }: { stored: Stored; refresh: () => void })
             <PanelFrame
               tile={tile}
               view={{ ...view, choices: tile.choices }}
+              variables={stored.variables}
               height={height}
               isEditing={isEditing}
               isOpen={isOpen(tile)}

@@ -9,9 +9,10 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { alertableIn } from '#lib/dashboards/alertable.ts';
 import { csvOf } from '#lib/dashboards/csv.ts';
-import type { Panel } from '#lib/dashboards/dashboard.ts';
+import type { Panel, Variable } from '#lib/dashboards/dashboard.ts';
 import type { Tile } from '#lib/dashboards/layout.ts';
 import type { PanelData } from '#lib/dashboards/panel-data.ts';
+import type { RuleScope } from '#lib/dashboards/rule-query.ts';
 import { basicUnitOf, unitIdOf } from '#lib/dashboards/units.ts';
 import { visible } from '#lib/messages/visible.ts';
 
@@ -41,11 +42,13 @@ const Tools = ({
   panel,
   title,
   data,
+  scope,
   actions,
 }: {
   panel: Panel;
   title: string;
   data: PanelData | undefined;
+  scope: RuleScope;
   actions: PanelActions;
 }) => {
   const t = useTranslations();
@@ -80,19 +83,21 @@ const Tools = ({
               {t('explore.title')}
             </Link>
           )}
-          {(data === undefined ? [] : alertableIn(panel, data)).map(({ ref, expr, unit }, _, { length }) => (
-            <CreateAlert
-              key={ref}
-              chart={{
-                query: expr,
-                unit,
-                title: length > 1 ? `${title} (${ref})` : title,
-                source: hasStore ? 'remote' : undefined,
-              }}
-              of={length > 1 ? ref : undefined}
-              className="btn ghost"
-            />
-          ))}
+          {(data === undefined ? [] : alertableIn(panel, data, scope)).map(
+            ({ ref, expr, unit }, _, { length }) => (
+              <CreateAlert
+                key={ref}
+                chart={{
+                  query: expr,
+                  unit,
+                  title: length > 1 ? `${title} (${ref})` : title,
+                  source: hasStore ? 'remote' : undefined,
+                }}
+                of={length > 1 ? ref : undefined}
+                className="btn ghost"
+              />
+            ),
+          )}
           <ForEditors>
             {expressions.length > 0 && (
               <EmbedButton
@@ -119,6 +124,7 @@ const Tools = ({
 export const PanelFrame = ({
   tile,
   view,
+  variables,
   height,
   isEditing,
   isOpen,
@@ -126,6 +132,7 @@ export const PanelFrame = ({
 }: {
   tile: Tile;
   view: PanelView;
+  variables: readonly Variable[];
   height: number;
   isEditing: boolean;
   isOpen: boolean;
@@ -164,7 +171,13 @@ export const PanelFrame = ({
       grip={isEditing ? grip : undefined}
       tools={
         (isEditing || !isSection) && (
-          <Tools panel={panel} title={title} data={loaded.data} actions={actions} />
+          <Tools
+            panel={panel}
+            title={title}
+            data={loaded.data}
+            scope={{ ...view, variables }}
+            actions={actions}
+          />
         )
       }
     >

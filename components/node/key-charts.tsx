@@ -120,7 +120,6 @@ export const KeyCharts = ({ of }: { of: Subject }) => {
                   query: chart.alertExpr,
                   unit: chart.unit === null ? '' : UNIT_IDS[chart.unit],
                   title: text(chart.title),
-                  cluster: 'cluster' in of ? of.cluster : undefined,
                 }}
                 className="note ml-auto inline-flex min-h-6 items-center"
               />

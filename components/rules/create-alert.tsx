@@ -9,8 +9,6 @@ export interface Charted {
   /** The one in which the chart shows the values; empty: none. */
   readonly unit: string;
   readonly title?: string;
-  /** The cluster that the chart is about. */
-  readonly cluster?: string | undefined;
   /** `remote`: the chart reads the metrics store. */
   readonly source?: 'remote' | undefined;
 }

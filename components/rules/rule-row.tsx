@@ -35,6 +35,8 @@ export const stateOf = (rule: Listed): State => {
     return { glyph: 'pending', code: 'ui.rules.state.pending', ink: 'text-suspect-ink' };
   if (rule.warning?.isUnreachable)
     return { glyph: 'unknown', code: 'ui.rules.state.never', ink: 'text-suspect-ink' };
+  if (rule.warning?.isMisleading)
+    return { glyph: 'unknown', code: 'ui.rules.state.review', ink: 'text-suspect-ink' };
   if (rule.warning !== undefined && rule.source !== 'builtin')
     return { glyph: 'unknown', code: 'ui.rules.state.no-data', ink: 'text-suspect-ink' };
   if (rule.kind === 'record' && rule.health === 'ok')

@@ -7,6 +7,8 @@ export interface Warning {
   readonly text: string;
   /** No value can pass its threshold. */
   readonly isUnreachable: boolean;
+  /** It has its data, but doesn't do all that it seems to. */
+  readonly isMisleading: boolean;
 }
 
 /** Why rules can't fire or their overrides can't act, by rule id. Only the present is known. */
@@ -23,6 +25,9 @@ export const useWarnings = (isWanted = true): ReadonlyMap<string, Warning> => {
           {
             text: warnings.map(text).join(between),
             isUnreachable: warnings.some(({ code }) => code === 'rule.unreachable'),
+            isMisleading: warnings.every(
+              ({ code }) => code === 'rule.listed-hosts' || code === 'rule.other-unit',
+            ),
           },
         ]),
   );

@@ -108,7 +108,7 @@ const choose = (
   if (auto !== undefined && /^(?:auto$|\$__auto)/.test(selected[0] ?? '')) {
     const exactMs = (range.to - range.from) / auto.steps;
     const roundMs = ROUND_MS.reduce((a, b) => (Math.abs(b - exactMs) <= Math.abs(a - exactMs) ? b : a));
-    return chosenOf(formatDuration(Math.max(auto.minMs, roundMs)));
+    return { ...chosenOf(formatDuration(Math.max(auto.minMs, roundMs))), isAuto: true };
   }
   return {
     options: selected.map(

@@ -40,7 +40,7 @@ export const scrapeIntervals = (
 };
 
 /** The longest interval of the jobs that an expression names, or of all if one of its ranges names none. */
-const scrapeIntervalOf = (expr: string, scrapeMs: Scope['scrapeMs']): Ms => {
+export const scrapeIntervalOf = (expr: string, scrapeMs: Scope['scrapeMs']): Ms => {
   const known = new Map(Object.entries(scrapeMs));
   const intervals = [...expr.matchAll(/(\{[^{}]*\}\s*)?\[\d+[a-z]/g)].flatMap(([, matchers = '']) => {
     const [, operator, names = ''] = /\bjob\s*(=~?)\s*["']\(?([^"'*+?[()]*)\)?["']/.exec(matchers) ?? [];
@@ -62,7 +62,8 @@ export const optionMs = (text: string): Ms | null =>
       .replace(/^\d+$/, '$&s'),
   );
 
-const durationOf = (text: string | undefined, choices: Choices): Ms => {
+/** @throws Withheld */
+export const durationOf = (text: string | undefined, choices: Choices): Ms => {
   const ms = text === undefined ? 0 : optionMs(fillVariables(text, choices));
   if (ms === null) throw new Withheld('duration', text ?? '');
   return ms;

@@ -15,6 +15,8 @@ export interface Option {
 export interface Chosen {
   readonly options: readonly Option[];
   readonly isAll?: boolean | undefined;
+  /** It is a duration that follows from the range. */
+  readonly isAuto?: boolean | undefined;
   /** Replaces the values in expressions, as it is. */
   readonly allValue?: string | undefined;
   readonly isPattern?: boolean | undefined;

@@ -3,6 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 
 import { seriesOfRemovedNodes } from '#lib/detection/service/removed-nodes.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
+import { runHostSeries } from '#lib/infrastructure/service/host-series.ts';
 import { createServiceWatch } from '#lib/infrastructure/service/service-watch.ts';
 import { createHolds } from '#lib/maintenance/service/holds.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -389,6 +390,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         remotes.run(signal),
         watch.run(signal),
         mesh.run(signal),
+        runHostSeries(samples, scheduler, clock, events.projection, signal),
         followRules(alerting, storage, signal),
         compareFiles(alerting, storage, around, signal),
         runSelfAlerts(own, signal),

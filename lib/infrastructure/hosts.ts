@@ -29,7 +29,8 @@ const DISK = parsePromql(`1 - ${FREE_SHARE}`);
 
 const keyOf = (labels: Labels): string => `${labelOf(labels, 'job')}\u0000${labelOf(labels, 'instance')}`;
 
-const unread = (labels: Labels): Host => ({
+/** The host of a series `node_uname_info`, without its readings. */
+export const unread = (labels: Labels): Host => ({
   instance: labelOf(labels, 'instance'),
   name: labelOf(labels, 'nodename') || labelOf(labels, 'instance'),
   cpuShare: null,

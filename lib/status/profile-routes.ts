@@ -7,13 +7,13 @@ import { AT, LANG } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import { milliseconds } from '#lib/http/time-range.ts';
 import { live as liveHosts } from '#lib/infrastructure/api/services.ts';
-import { partOfNode } from '#lib/infrastructure/infrastructure.ts';
+import { exporterFinder } from '#lib/infrastructure/node-hosts.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { ProfileSchema, UptimeSchema } from './profile-schema.ts';
 import type { UptimeDto } from './profile-schema.ts';
-import { clusterProfile, instancesOf, MAX_LISTED, nodeProfile } from './profile.ts';
+import { clusterProfile, MAX_LISTED, nodeProfile } from './profile.ts';
 import { live } from './services.ts';
 import { snapshot } from './snapshot.ts';
 
@@ -24,16 +24,11 @@ const missing = (kind: 'node' | 'cluster', id: string): never => {
   throw new Problem('not-found', `no ${kind} is called "${id}"`);
 };
 
-/** The `instance` of the node exporter on each node's machine. A node may be that exporter itself. */
+/** The `instance` of the node exporter on each node's machine. */
 const exportersOf = async (nodes: readonly NodeStatus[], at: Ms | null): Promise<string[]> => {
   const { hosts } = await liveHosts().infrastructure.read(at, { by: 'hosts' }, Infinity);
-  return nodes.flatMap((node) => {
-    const own = hosts.find(({ instance }) => instancesOf(node).includes(instance));
-    const address = node.address ?? node.id;
-    return (
-      (own ?? partOfNode({ hosts, pods: [] }, { address, labels: node.labels }).hosts[0])?.instance ?? []
-    );
-  });
+  const exporterOf = exporterFinder(hosts);
+  return nodes.flatMap((node) => exporterOf(node) ?? []);
 };
 
 /** A node is unavailable while it is down, and a cluster while it is lost. */

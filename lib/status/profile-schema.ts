@@ -8,7 +8,7 @@ const ChartSchema = z.object({
   unit: z.enum(UNITS).nullable(),
   /** Each value covers this long; null: it is that of its moment. */
   windowMs: z.number().nullable(),
-  /** What an alert on it compares: one series for each member, also where the chart sums them up. */
+  /** What an alert on it compares: one series for each member or host, also for later ones, and with the same window at any step. */
   alertExpr: z.string(),
   /** `each` returns series with one label, which names them. The others return one series. */
   queries: z.array(

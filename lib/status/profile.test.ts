@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { nodeHostSamples } from '#lib/infrastructure/node-hosts.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
+import { listedHostsIn, ofHostsOf } from '#lib/model/rules/host-queries.ts';
+import { runSync } from '#lib/model/task.ts';
 import { parsePromql } from '#lib/query/promql/promql.ts';
 import { arraySamples, evalInstant } from '#lib/query/promql/testdata/queries.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
@@ -61,4 +64,50 @@ test('a fleet has two lines and short queries, and rates cover a whole step', ()
   );
   for (const { expr } of charts.flatMap(({ queries }) => queries)) parsePromql(expr);
   assert.doesNotMatch(certificates, /n999/);
+});
+
+test('the query of a rule is the same at any zoom, and with any hosts', () => {
+  const clusters = SYSTEMS.map(({ id }) => ({ ...CLUSTER, system: id }));
+  const [near, far] = [{ ...VIEW, stepMs: 0, hosts: ['a', 'b'] }, VIEW].map((view) =>
+    [nodeProfile(NODE, clusters, view), clusterProfile(CLUSTER, [NODE], view)].flatMap(({ charts }) =>
+      charts.map(({ alertExpr }) => alertExpr),
+    ),
+  );
+  assert.deepEqual(near, far);
+  for (const expr of near ?? []) parsePromql(expr);
+});
+
+test('a rule on hosts covers those of later members and no others, also after the repair of a list', () => {
+  const samples = [{ at: 0, value: 1, stale: false }];
+  const nodes = ['a', 'b', 'c'].map((id, i) => ({ ...NODE, id: toNodeId(id), address: `10.0.0.${i}:2379` }));
+  const scraped = nodes.flatMap((_, i) =>
+    ['node_uname_info', 'node_filesystem_avail_bytes', 'node_filesystem_size_bytes'].map((name) => ({
+      labels: { __name__: name, instance: `10.0.0.${i}:9100` },
+      samples,
+    })),
+  );
+  const joins = runSync(
+    nodeHostSamples(arraySamples(scraped), new Map(nodes.map((each) => [each.id, each])), 0),
+  );
+  const members = ['a', 'b'].map((node) => ({
+    labels: { __name__: 'quorate_member_info', cluster: ODD, node },
+  }));
+  const stored = arraySamples([
+    ...scraped,
+    ...[...joins, ...members].map(({ labels }) => ({ labels, samples })),
+  ]);
+  const selected = (expr = '') => {
+    const { value } = evalInstant(parsePromql(expr), stored, 0);
+    return value.type === 'vector' && value.samples.map(({ labels }) => ({ ...labels }));
+  };
+  const view = { ...VIEW, hosts: ['10.0.0.0:9100'] };
+  const disk = clusterProfile(CLUSTER, [NODE], view).charts.at(-1);
+  assert.deepEqual(selected(disk?.alertExpr), [{ instance: '10.0.0.0:9100' }, { instance: '10.0.0.1:9100' }]);
+  assert.deepEqual(selected(nodeProfile(NODE, [], view).charts.at(-1)?.alertExpr), [
+    { instance: '10.0.0.0:9100', node: 'a' },
+  ]);
+  const listed = disk?.queries[0]?.expr ?? '';
+  assert.deepEqual(listedHostsIn(listed), view.hosts);
+  assert.equal(ofHostsOf(listed, { cluster: ODD }), disk?.alertExpr);
+  assert.equal(listedHostsIn(disk?.alertExpr ?? ''), null);
 });

@@ -1,6 +1,9 @@
-import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
+import type { ClusterStatus } from '#lib/events/projection.ts';
 import { textDto } from '#lib/http/dto.ts';
+import { instancesOf } from '#lib/infrastructure/node-hosts.ts';
+import type { NamedNode } from '#lib/infrastructure/node-hosts.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { ofHostsOf } from '#lib/model/rules/host-queries.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -52,16 +55,6 @@ const ofMembersOf = (cluster: string): string =>
 const instanceIn = (values: readonly string[]): string =>
   `instance=~${JSON.stringify([...new Set(values)].map((value) => value.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|'))}`;
 
-type Named = Pick<NodeStatus, 'id' | 'name' | 'address' | 'labels'>;
-
-/** All values of `instance` that mean this node. */
-export const instancesOf = ({ id, name, address = id, labels }: Named): string[] => [
-  id,
-  name,
-  address,
-  labels.instance ?? id,
-];
-
 interface View {
   readonly lang: Lang;
   readonly stepMs: Ms;
@@ -81,7 +74,8 @@ const chartsFor =
     charts.map(({ title, unit = null, query, limit, by }) => {
       const windowMs = Math.max(stepMs, WINDOW_MS[label]);
       const scope = { members: `{${matchers}}`, window: `[${formatDuration(windowMs)}]` };
-      const each = `max by (${by ?? label}) (${query(scope)})`;
+      const eachOver = (window: string): string => `max by (${by ?? label}) (${query({ ...scope, window })})`;
+      const each = eachOver(scope.window);
       const queries: KeyChartDto['queries'] =
         count > MAX_LINES && by === undefined
           ? [
@@ -98,17 +92,30 @@ const chartsFor =
         title: textDto({ code: title, params: {} }, lang),
         unit,
         windowMs: each.includes(scope.window) ? windowMs : null,
-        alertExpr: each,
+        alertExpr: eachOver(`[${formatDuration(WINDOW_MS[label])}]`),
         queries,
       };
     });
+
+/** Charts list the hosts of their time. A rule must also cover those that come later. */
+const hostCharts = (
+  draw: ReturnType<typeof chartsFor>,
+  matchers: string,
+  of: Parameters<typeof ofHostsOf>[1],
+): KeyChartDto[] => {
+  const ofAny = draw(HOST_CHARTS, 'instance!=""', 'instance');
+  return draw(HOST_CHARTS, matchers, 'instance').map((chart, i) => ({
+    ...chart,
+    alertExpr: ofHostsOf((ofAny[i] ?? chart).alertExpr, of),
+  }));
+};
 
 /** Checks and scrapes both see certificates. */
 const firstExpiry = (checked: string, scraped: string): string =>
   `min by (certificate) ((${CERTIFICATE_METRIC}${checked} or ${CERTIFICATE_METRIC}{${scraped}}) > 0)`;
 
 /** The charts, certificates and alerts of a node. */
-export const nodeProfile = (node: Named, clusters: readonly Cluster[], view: View): ProfileDto => {
+export const nodeProfile = (node: NamedNode, clusters: readonly Cluster[], view: View): ProfileDto => {
   const draw = chartsFor(view, 1);
   const own = is('node', node.id);
   // A sentinel has neither data nor a log to draw.
@@ -117,10 +124,9 @@ export const nodeProfile = (node: Named, clusters: readonly Cluster[], view: Vie
   );
   const instances = instanceIn(instancesOf(node));
   // The node of a check changes with its address, which a rule must outlast.
-  const [lasting] = draw(
-    clusters.flatMap(({ id, members }) => (members.length === 1 ? responseTime('', ofMembersOf(id)) : [])),
-    own,
-  );
+  const check = clusters.find(({ system, members }) => system === 'heartbeats' && members.length === 1)?.id;
+  const [lasting] = draw(check === undefined ? [] : [responseTime('', ofMembersOf(check))], own);
+  const subject = check === undefined ? { node: node.id } : { cluster: check };
   return {
     charts: [
       ...draw([responseTime(`{${own}}`)], own).map((chart) => ({
@@ -133,7 +139,7 @@ export const nodeProfile = (node: Named, clusters: readonly Cluster[], view: Vie
           `${is('cluster', id)}, ${own}`,
         ),
       ),
-      ...(view.hosts.length === 0 ? [] : draw(HOST_CHARTS, instanceIn(view.hosts), 'instance')),
+      ...(view.hosts.length === 0 ? [] : hostCharts(draw, instanceIn(view.hosts), subject)),
     ],
     certificates: firstExpiry(`{${own}}`, instances),
     alertFilters: [own, instances],
@@ -143,7 +149,7 @@ export const nodeProfile = (node: Named, clusters: readonly Cluster[], view: Vie
 /** The same for a cluster. The exporters of a large one are those of the scrape job with its name. */
 export const clusterProfile = (
   { id, system }: Cluster,
-  members: readonly Named[],
+  members: readonly NamedNode[],
   view: View,
 ): ProfileDto => {
   const draw = chartsFor(view, members.length);
@@ -154,7 +160,7 @@ export const clusterProfile = (
   return {
     charts: [
       ...draw([responseTime('', ofMembers), ...(systemOf(system)?.charts ?? [])], own),
-      ...(view.hosts.length === 0 ? [] : draw(HOST_CHARTS, scraped(view.hosts), 'instance')),
+      ...(view.hosts.length === 0 ? [] : hostCharts(draw, scraped(view.hosts), { cluster: id })),
     ],
     certificates: firstExpiry(ofMembers, scraped(members.flatMap(instancesOf))),
     alertFilters: [own],

@@ -3,12 +3,12 @@ import { useState } from 'react';
 import { useUnits } from '#components/explore/use-units.ts';
 import { Choice } from '#components/marks/choice.tsx';
 import type { RuleForm } from '#components/rules/draft.ts';
+import { clusterIn } from '#components/rules/suggestions.ts';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import type { GroupSettingsDto } from '#lib/alerting/rules/api/schema.ts';
-import { hostNamed } from '#lib/model/clusters/place.ts';
-import { conditionOf, exprOf, selectorOf } from '#lib/model/rules/condition.ts';
-import type { Condition, MetricSubject, SignalSubject, Subject } from '#lib/model/rules/condition.ts';
+import { conditionOf, exprOf, queryOf, selectorOf, subjectOf } from '#lib/model/rules/condition.ts';
+import type { Condition, MetricSubject } from '#lib/model/rules/condition.ts';
 import { SIGNAL_IDS, SIGNALS } from '#lib/model/rules/signals.ts';
 import type { SignalId } from '#lib/model/rules/signals.ts';
 import { UNIT_IDS } from '#lib/model/units/scales.ts';
@@ -16,8 +16,8 @@ import { unitOf } from '#lib/model/units/unit-of.ts';
 
 import { MetricFields } from './metric-fields.tsx';
 import { QuantityFields } from './quantity-fields.tsx';
+import { QueryScope, SignalScope } from './scope-fields.tsx';
 import { ThresholdFields } from './threshold-fields.tsx';
-import { useLabelValues } from './use-label-values.ts';
 
 const ANY_METRIC: Condition = {
   subject: { kind: 'metric', metric: '', filters: [], window: '', aggregation: '', by: [], whole: null },
@@ -27,30 +27,6 @@ const ANY_METRIC: Condition = {
 const FIRST_DURATION = '2m';
 /** What has lost its meaning when the rule measures something else. */
 const OTHER_QUANTITY = { quantity: '', unit: '', critical: '', recovery: '' };
-
-const Scope = ({ subject, onChange }: { subject: SignalSubject; onChange: (subject: Subject) => void }) => {
-  const t = useTranslations();
-  const nameOf = useNameOf();
-  const { scope: label, listedBy } = SIGNALS[subject.signal];
-  const { clusters } = useSnapshot();
-  const listed = useLabelValues(label, listedBy);
-  // A cluster without the write check can be chosen, to turn it on.
-  const others = SIGNALS[subject.signal].needs === 'write-check' ? clusters.map(({ id }) => id) : [];
-  const names = [...new Set(['', ...listed, ...others, subject.scope])];
-  const titled = (name: string): string => {
-    if (label !== 'instance') return label === 'cluster' ? nameOf(label, name) : name;
-    const host = hostNamed(name);
-    return nameOf('host', host) === host ? name : `${nameOf('host', host)} (${name})`;
-  };
-  return (
-    <Choice
-      label={t('builder.of')}
-      value={subject.scope}
-      options={names.map((name) => [name, titled(name) || t('builder.any', { label })] as const)}
-      onChange={(scope) => onChange({ ...subject, scope })}
-    />
-  );
-};
 
 /** The condition of an alert as a sentence. It follows the expression. For one that it can't state, only what is set remains. */
 export const RuleBuilder = ({
@@ -124,8 +100,15 @@ export const RuleBuilder = ({
           onChange={choose}
         />
       )}
-      {subject.kind === 'signal' && (
-        <Scope subject={subject} onChange={(next) => set({ subject: next }, { unit: '' })} />
+      {subject.kind === 'signal' ? (
+        <SignalScope subject={subject} onChange={(next) => set({ subject: next }, { unit: '' })} />
+      ) : (
+        <QueryScope
+          query={queryOf(subject)}
+          cluster={clusterIn(form)}
+          source={group.querySource}
+          onChange={(query) => set({ subject: subjectOf(query) })}
+        />
       )}
       {chosen === 'metric' && subject.kind === 'metric' && (
         <MetricFields subject={subject} onChange={(next) => changeMetric(next, subject)} />

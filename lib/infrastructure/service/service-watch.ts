@@ -1,13 +1,9 @@
 import type { Projection } from '#lib/events/projection.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
-import { labelsKey } from '#lib/model/series/labels.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
 import type { ServiceFailure } from '#lib/model/service.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
-import { pause } from '#lib/runtime/clock.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
-import { taskFailed } from '#lib/runtime/task-failures.ts';
 
 import { readCalls } from '../calls.ts';
 import { MESHES } from '../meshes.ts';
@@ -15,10 +11,8 @@ import { latencySamples, readServices } from '../service-series.ts';
 import type { ServiceSample } from '../service-series.ts';
 import { sourcesAt } from '../sources.ts';
 import { readPods, readWorkloads } from '../workloads.ts';
+import { keepWriting } from './keep-writing.ts';
 
-const TURN_MS: Ms = 5000;
-/** A large mesh is read again after this many times the time that it took, up to a limit. */
-const PAUSE = 10;
 const MAX_PAUSE_MS = { errors: 30_000, latency: 180_000 } as const;
 const LOOKBACK_MS: Ms = 300_000;
 
@@ -55,30 +49,22 @@ export const createServiceWatch = (
     return services.samples;
   }
 
-  const keepWriting = async (part: keyof typeof MAX_PAUSE_MS, signal: AbortSignal): Promise<void> => {
-    const appender = samples.appender();
-    let written: ReadonlyMap<string, Labels> = new Map();
-    while (!signal.aborted) {
-      const began = clock.mono();
-      try {
-        const at = clock.wall();
-        const values = await scheduler.run(part === 'errors' ? 'rules' : 'query', read(part, at));
-        const current = new Map(values.map(({ labels }) => [labelsKey(labels), labels]));
-        const stale = [...written].flatMap(([key, labels]) => (current.has(key) ? [] : [labels]));
-        if (values.length + stale.length > 0) appender.append({ at, values, stale });
-        written = current;
-      } catch (cause) {
-        taskFailed(`measuring the ${part} of services`, cause, { everyMs: MAX_PAUSE_MS[part] });
-      }
-      await pause(Math.min(MAX_PAUSE_MS[part], Math.max(TURN_MS, PAUSE * (clock.mono() - began))), signal);
-    }
-  };
+  const write = (part: keyof typeof MAX_PAUSE_MS, signal: AbortSignal): Promise<void> =>
+    keepWriting(
+      {
+        task: `measuring the ${part} of services`,
+        maxPauseMs: MAX_PAUSE_MS[part],
+        read: (at) => scheduler.run(part === 'errors' ? 'rules' : 'query', read(part, at)),
+      },
+      samples.appender(),
+      clock,
+      signal,
+    );
 
   return {
     /** By id, for the services whose state is known. */
     failures: () => failures,
     /** Durations have many more series, so they have their own pace. */
-    run: (signal: AbortSignal) =>
-      Promise.all([keepWriting('errors', signal), keepWriting('latency', signal)]),
+    run: (signal: AbortSignal) => Promise.all([write('errors', signal), write('latency', signal)]),
   };
 };

@@ -64,6 +64,27 @@ export const comparisonIn = (expr: string): Comparison | null => {
   };
 };
 
+/** These return one of their values, or one in between. */
+const KEEPS_UNIT: ReadonlySet<string | undefined> = new Set(['Max', 'Min', 'Avg', 'Sum']);
+
+/** The part of a query that its values come from: `a` in `max(a > 0 and b)`. */
+export const measuredPart = (query: string): string => {
+  const inner = (node: SyntaxNode): SyntaxNode | null | undefined => {
+    const { name, firstChild } = node;
+    if (name === 'AggregateExpr')
+      return KEEPS_UNIT.has(firstChild?.firstChild?.name)
+        ? node.getChild('FunctionCallBody')?.firstChild
+        : null;
+    const isFilter =
+      (name === 'BinaryExpr' && FILTERS.has(firstChild?.nextSibling?.name)) ||
+      (opOf(node, query) !== undefined && node.getChild('BoolModifier') === null);
+    return name === 'PromQL' || name === 'ParenExpr' || isFilter ? firstChild : null;
+  };
+  let node = parser.parse(query).topNode;
+  for (let next = inner(node); next != null; next = inner(node)) node = next;
+  return query.slice(node.from, node.to);
+};
+
 /** 1 if higher values are worse, -1 if lower ones are, and 0 for `==` and `!=`. */
 export const directionOf = (op: ComparisonOp): number =>
   Number(op.startsWith('>')) - Number(op.startsWith('<'));

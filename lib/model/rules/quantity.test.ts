@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { BUILTIN_RULES } from '#lib/alerting/rules/builtin-rules.ts';
 import { thresholdOf } from '#lib/alerting/rules/overrides/threshold.ts';
 
-import { quantityOf } from './quantity.ts';
+import { contradictedUnit, isOtherSize, quantityOf } from './quantity.ts';
 
 test('the unit of a rule is the one it names, or that of its query or its templates', () => {
   const unit = (expr: string, annotations = {}) => quantityOf({ expr, annotations }).unit;
@@ -34,4 +34,16 @@ test('a built-in threshold has a unit unless it is a count', () => {
     wrong.map(({ name }) => name),
     [],
   );
+});
+
+test('a unit that is another size than the query returns is found out', () => {
+  const returned = (query: string, unit: string) =>
+    contradictedUnit({ expr: `${query} > 300`, annotations: { quorate_unit: unit } });
+  const responseTime = 'max by (node) (a_seconds and a_success == 1 and on (node) info{cluster="x"})';
+  assert.equal(returned(responseTime, 'ms'), 's');
+  assert.equal(returned(responseTime, 's'), null);
+  assert.equal(returned(`1000 * ${responseTime}`, 'ms'), null);
+  assert.equal(returned('count(a_seconds > 1)', 'ms'), null);
+  assert.equal(returned('a_bytes', 'bytes'), null);
+  assert.ok(isOtherSize('percent', 'percentunit') && isOtherSize('Bps', 'bps'));
 });

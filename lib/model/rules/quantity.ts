@@ -1,8 +1,8 @@
 import { QUANTITY, UNIT } from '../alerts/rule-annotations.ts';
 import type { Labels } from '../series/labels.ts';
-import { UNIT_IDS } from '../units/scales.ts';
+import { scaleOf, UNIT_IDS } from '../units/scales.ts';
 import { outlineOf, unitOf } from '../units/unit-of.ts';
-import { comparisonIn } from './comparison.ts';
+import { comparisonIn, measuredPart } from './comparison.ts';
 import type { Comparison } from './comparison.ts';
 import { subjectOf } from './condition.ts';
 import type { Subject } from './condition.ts';
@@ -30,7 +30,7 @@ const TIME_SPAN = /^(?=[^*/%^]*$).*(?:-\s*time\(\)|time\(\)\s*-)/s;
 
 const unitOfQuery = (query: string, subject: Subject): string => {
   if (subject.kind === 'signal') return SIGNALS[subject.signal].unit ?? '';
-  const unit = unitOf(query);
+  const unit = unitOf(subject.kind === 'query' ? measuredPart(query) : query);
   if (unit !== null) return UNIT_IDS[unit];
   if (subject.kind === 'query') return TIME_SPAN.test(outlineOf(query)) ? 's' : '';
   if (subject.whole !== null) return '';
@@ -71,4 +71,19 @@ export const quantityOf = ({
   const [, piped, called = piped] = HUMANIZED.exec(`${summary} ${description}`) ?? [];
   const humanized = called === undefined ? '' : called === 'Duration' ? 's' : 'percentunit';
   return { ...found, title, unit: (SPELLINGS.get(unit) ?? unit) || found.unit || humanized };
+};
+
+/** Whether two units measure the same in different sizes, as `s` and `ms` do. Naming a value in the other one doesn't convert it. */
+export const isOtherSize = (unit: string, other: string): boolean => {
+  const [a, b] = [scaleOf(unit), scaleOf(other)];
+  const [symbol = '', otherSymbol = ''] = [a.multiples[0]?.[1], b.multiples[0]?.[1]];
+  return (
+    symbol.toLowerCase() === otherSymbol.toLowerCase() && (a.factor !== b.factor || symbol !== otherSymbol)
+  );
+};
+
+/** The unit that a rule's query returns, if the rule names another size of it; otherwise null. */
+export const contradictedUnit = (rule: Parameters<typeof quantityOf>[0]): string | null => {
+  const { unit } = quantityOf({ expr: rule.expr, annotations: {} });
+  return unit !== '' && isOtherSize(unit, quantityOf(rule).unit) ? unit : null;
 };

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { BUILTIN_RULES } from '#lib/alerting/rules/builtin-rules.ts';
 import { thresholdOf } from '#lib/alerting/rules/overrides/threshold.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { ofHostsOf } from '#lib/model/rules/host-queries.ts';
 import { SIGNALS } from '#lib/model/rules/signals.ts';
 import { NO_TITLES } from '#lib/model/titles.ts';
 
@@ -40,6 +41,10 @@ test('so are a chart, a metric, a sum and a share', () => {
   );
   assert.equal(
     said('max(a{instance=~"x|y"} / b) > 0.9', { ...chart, labels: { cluster: 'orders' } }),
+    'Fullest disk of x and 1 other above 90%',
+  );
+  assert.equal(
+    said(`${ofHostsOf('max(a / b)', { cluster: 'orders' })} > 0.9`, chart),
     'Fullest disk of Order book above 90%',
   );
   assert.equal(said('db_bytes > 10000000000'), 'db_bytes above 10 GB');

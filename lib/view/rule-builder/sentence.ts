@@ -17,6 +17,7 @@ import { dayRanges, parseHours } from '#lib/model/rules/hours.ts';
 import { recoveryOf } from '#lib/model/rules/levels.ts';
 import { quantityOf } from '#lib/model/rules/quantity.ts';
 import type { Quantity } from '#lib/model/rules/quantity.ts';
+import { listIn, scopeIn } from '#lib/model/rules/scope.ts';
 import { SIGNALS } from '#lib/model/rules/signals.ts';
 
 export type Described = Pick<RuleDraftDto, 'kind' | 'name' | 'expr' | 'forMs' | 'labels' | 'annotations'> &
@@ -25,7 +26,6 @@ export type Described = Pick<RuleDraftDto, 'kind' | 'name' | 'expr' | 'forMs' | 
 const MAX_QUERY = 70;
 /** A parameter may be Latin or Chinese, and only the first needs spaces around it. */
 const BETWEEN_CHINESE = /(?<=[\u3400-\u9fff\uff09]) (?=[\u3400-\u9fff])/g;
-const SCOPES = ['node', 'cluster', 'service', 'instance'];
 
 /** The short name of a day of the week. Sunday is 0. */
 export const dayName = (day: number, lang: Lang): string =>
@@ -43,28 +43,21 @@ const metricText = (subject: MetricSubject, unit: string, write: Translate): str
   return by.length === 0 ? what : write(message('sentence.by', { what, labels: by.join(', ') }));
 };
 
-/** The one node, cluster, service or host that the query of a chart selects. */
-const scopeOf = ({ expr, labels }: Described): { readonly kind: string; readonly name: string } | undefined =>
-  SCOPES.flatMap((kind) => {
-    const names = new Set(
-      Array.from(
-        expr.matchAll(new RegExp(String.raw`\b${kind}=~?"((?:[^"\\|*+]|\\\\\.)+)"`, 'g')),
-        ([, name = '']) => name.replaceAll('\\', ''),
-      ),
-    );
-    const [name = kind === 'cluster' && !labels.cluster?.includes('{{') ? labels.cluster : undefined] = names;
-    return name === undefined || names.size > 1 ? [] : { kind, name };
-  })[0];
-
-/** What a user's rule measures, and of what. */
-const subjectText = (
-  rule: Described,
-  { subject, title, unit }: Quantity,
+/** What the query of a chart selects. A list is named as such, whichever cluster it came from. */
+const scopeOf = (
   query: string,
   write: Translate,
-): string => {
+): { readonly kind: string; readonly name: string } | null => {
+  const { values: [name, ...others] = [] } = listIn(query) ?? {};
+  return name === undefined
+    ? scopeIn(query)
+    : { kind: 'list', name: write(message('sentence.list', { name, count: others.length })) };
+};
+
+/** What a user's rule measures, and of what. */
+const subjectText = ({ subject, title, unit }: Quantity, query: string, write: Translate): string => {
   const of = (what: string, scope: ReturnType<typeof scopeOf>): string =>
-    scope === undefined ? what : write(message('sentence.of', { what, ...scope }));
+    scope === null ? what : write(message('sentence.of', { what, kind: scope.kind, name: scope.name }));
   if (subject?.kind === 'signal') {
     const what = title || write(message(`builder.signal.${subject.signal}`));
     const { scope: kind } = SIGNALS[subject.signal];
@@ -75,7 +68,7 @@ const subjectText = (
         : { kind, name: subject.scope },
     );
   }
-  if (title !== '') return of(title, scopeOf(rule));
+  if (title !== '') return of(title, scopeOf(query, write));
   const text = subject?.kind === 'metric' ? metricText(subject, unit, write) : null;
   return text ?? (query.length > MAX_QUERY ? `${query.slice(0, MAX_QUERY)}…` : query);
 };
@@ -125,7 +118,7 @@ export const sentenceOf = (rule: Described, translate: Translate, lang: Lang): s
   if (watched !== null)
     return stated(watched, comparison === null || tuned === null ? null : past(comparison.op, tuned));
   if (comparison === null || !Number.isFinite(comparison.threshold) || !comparison.isWhole) return null;
-  const what = subjectText(rule, quantity, comparison.query, write);
+  const what = subjectText(quantity, comparison.query, write);
   // The name of a metric keeps its case.
   const isWord = subject?.kind === 'signal' || title !== '' || /^[a-z]+ (?:of|per) /.test(what);
   const critical = rule.annotations[CRITICAL_THRESHOLD];

@@ -9,7 +9,8 @@ import { textDto } from '#lib/http/dto.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
-import { quantityOf } from '#lib/model/rules/quantity.ts';
+import { listedHostsIn } from '#lib/model/rules/host-queries.ts';
+import { contradictedUnit, quantityOf } from '#lib/model/rules/quantity.ts';
 import { SIGNALS } from '#lib/model/rules/signals.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -112,7 +113,20 @@ const unmonitoredIn = (expr: string, monitored: State['clusters']): Text[] =>
     return isGone ? message('rule.unmonitored', { cluster, state: 'gone' }) : [];
   });
 
-/** The rules of users that lack their series, thresholds out of reach, and overrides that can't act. */
+/** Where a rule from a chart doesn't do what its author meant. */
+const misleadingIn = (rule: Rule): Text[] => {
+  const { comparison, unit, title } = quantityOf(rule);
+  const { cluster } = rule.labels;
+  const returned = contradictedUnit(rule);
+  return [
+    ...(cluster !== undefined && title !== '' && listedHostsIn(comparison?.query ?? '') !== null
+      ? [message('rule.listed-hosts', { cluster })]
+      : []),
+    ...(returned === null ? [] : [message('rule.other-unit', { unit, returned })]),
+  ];
+};
+
+/** The rules of users that lack their series or mislead, thresholds out of reach, and overrides that can't act. */
 export const readRuleWarnings = async (lang: Lang): Promise<RuleWarningsDto> => {
   const found = await live().rules.overrideWarnings();
   const state = await promptOr(nodeSnapshot(live(), null).state(), null);
@@ -121,6 +135,8 @@ export const readRuleWarnings = async (lang: Lang): Promise<RuleWarningsDto> => 
     for (const { rule, alerts } of rules) {
       const never = rule.enabled && rule.kind === 'alert' ? knownUnreachableIn(rule, lang) : [];
       if (never.length > 0) found.push({ id: rule.id, warnings: never });
+      const misleading = rule.enabled && source === 'ui' ? misleadingIn(rule) : [];
+      if (misleading.length > 0) found.push({ id: rule.id, warnings: misleading });
       if (!rule.enabled || alerts.length + never.length > 0 || (source !== 'ui' && source !== 'file'))
         continue;
       const key = `${querySource} ${rule.expr}`;

@@ -4,6 +4,7 @@ import { Agent, fetch, Headers } from 'undici';
 import type { RequestInit, Response } from 'undici';
 import { z } from 'zod';
 
+import { stopsWrites } from '#lib/model/clusters/finding.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 const said = z.object({ text: z.string() });
@@ -18,10 +19,22 @@ const clusters = z.object({
   clusters: z.array(
     z.object({
       name: z.string(),
-      // An older instance has no summary.
-      verdict: z.object({ level: z.string(), sentence: said, summary: summary.optional() }),
+      // An older instance has no summary and no findings.
+      verdict: z.object({
+        level: z.string(),
+        sentence: said,
+        summary: summary.optional(),
+        findings: z.array(z.object({ effect: z.string() })).optional(),
+      }),
     }),
   ),
+});
+const critical = z.object({
+  count: z.number(),
+  alerts: z.array(
+    z.object({ rule: z.string(), subject: z.string().nullable(), summary: z.string().nullable() }),
+  ),
+  probes: z.array(z.object({ cluster: z.string(), count: z.number(), target: z.string() })),
 });
 const demo = z.object({
   groups: z.array(
@@ -123,7 +136,18 @@ export const call = async (url: string, path: string, init: RequestInit = {}): P
   return text === '' ? null : JSON.parse(text);
 };
 
-const showStatus = async (url: string): Promise<number> => {
+/** Prints what is critical although no verdict says so. */
+const showCritical = async (url: string): Promise<void> => {
+  const { count, alerts, probes } = critical.parse(await call(url, '/api/critical'));
+  const show = (name: string, text: string): void =>
+    console.log(`${'critical'.padEnd(9)} ${name.padEnd(20)} ${text}`);
+  for (const { rule, summary: text, subject } of alerts) show(rule, text ?? subject ?? '');
+  if (count > alerts.length) show('…', `and ${count - alerts.length} more`);
+  for (const each of probes) show(each.cluster, `Failing probes: ${each.count}, such as ${each.target}.`);
+};
+
+/** @returns the exit code */
+export const showStatus = async (url: string, failsOnPartialOutage: boolean): Promise<number> => {
   const now = status.parse(await call(url, '/api/status'));
   const shown = clusters.parse(await call(url, '/api/clusters'));
   console.log(
@@ -131,6 +155,11 @@ const showStatus = async (url: string): Promise<number> => {
   );
   for (const { text } of now.monitor.reasons) console.log(`  ${text}`);
   if (now.config.error !== null) console.log(now.config.error.text);
+  // An older instance doesn't have the route.
+  await showCritical(url).catch((cause: unknown) => {
+    if (!(cause instanceof RequestError && cause.code === 'not-found'))
+      console.log(`Alerts can’t be read: ${messageOf(cause)}`);
+  });
   for (const { name, verdict } of shown.clusters) {
     const { title = verdict.sentence, impact = [], cause = [], next = null } = verdict.summary ?? {};
     const isWell = verdict.level === 'healthy' && cause.length === 0;
@@ -143,7 +172,11 @@ const showStatus = async (url: string): Promise<number> => {
       if (!isWell && texts.length > 0)
         console.log(`  ${part.padEnd(7)} ${texts.map(({ text }) => text).join(' ')}`);
   }
-  return shown.clusters.some((cluster) => cluster.verdict.level === 'lost') ? 3 : 0;
+  const hasFailed = shown.clusters.some(
+    ({ verdict: { level, findings = [] } }) =>
+      level === 'lost' || (failsOnPartialOutage && findings.some(({ effect }) => stopsWrites(effect))),
+  );
+  return hasFailed ? 3 : 0;
 };
 
 const removeDemo = async (url: string): Promise<number> => {
@@ -156,7 +189,8 @@ const removeDemo = async (url: string): Promise<number> => {
   return 0;
 };
 
-const runDemo = async (url: string, args: readonly string[]): Promise<number> => {
+/** @returns the exit code */
+export const runDemo = async (url: string, args: readonly string[]): Promise<number> => {
   const [verb, kind, node, ...more] = args;
   if (verb === 'list' || verb === undefined) {
     const { groups, services, faults } = demo.parse(await call(url, '/api/demo'));
@@ -202,10 +236,3 @@ const runDemo = async (url: string, args: readonly string[]): Promise<number> =>
   console.log(answer.id);
   return 0;
 };
-
-/** Runs the commands that need a running dashboard. @returns the exit code */
-export const callServer = (
-  url: string,
-  command: 'status' | 'demo',
-  args: readonly string[],
-): Promise<number> => (command === 'status' ? showStatus(url) : runDemo(url, args));

@@ -138,10 +138,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   status: {
     usage: {
-      '': 'Show the status of a running instance. The exit code is 3 if a cluster has lost its quorum.',
+      '': 'Show the status of a running instance. The exit code is 3 if a cluster is unavailable, or with `--fail-on partial-outage`, if a part of it is.',
     },
-    options: ['url'],
-    run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).callServer(url, 'status', args),
+    options: ['url', 'fail-on'],
+    run: async (_args, { url = DEFAULT_URL, 'fail-on': failOn }) =>
+      (await import('./client.ts')).showStatus(url, failOn === 'partial-outage'),
   },
   'ok-to-stop': {
     usage: {
@@ -192,7 +193,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
         'Cause a fault: kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full, disk-stall (of its whole cluster). PEER may be `monitor`.',
     },
     options: ['url'],
-    run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).callServer(url, 'demo', args),
+    run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).runDemo(url, args),
   },
   version: {
     usage: { '': 'Show the version and the commit.' },

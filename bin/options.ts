@@ -85,6 +85,12 @@ export const OPTIONS = {
     value: 'URL',
     about: `The running instance, by default \`${DEFAULT_URL}\`. If it has accounts, set \`QUORATE_TOKEN\` to an API token.`,
   },
+  'fail-on': {
+    type: 'string',
+    value: 'WHAT',
+    choices: ['outage', 'partial-outage'],
+    about: '`outage` (default): all writes to a cluster fail. `partial-outage`: some or all do.',
+  },
   'token-file': {
     type: 'string',
     value: 'FILE',

@@ -289,7 +289,7 @@ test('a built-in threshold is tuned in its unit, and write latency offers to tur
   await expect(field(page, 'Expression')).toContainText('< 2592000');
 
   // What a chart has filled in goes when the rule measures something else.
-  await openPage(page, `${product.url}/rules/new?query=a/b&unit=s&title=Fullest+disk&cluster=other`);
+  await openPage(page, `${product.url}/rules/new?query=a{cluster="other"}/b&unit=s&title=Fullest+disk`);
   await choice(page, 'When').selectOption('write-latency');
   await expect(field(page, 'Rule')).toHaveValue('WriteLatency');
   await expect(page.getByText('More options', { exact: true })).toBeVisible();

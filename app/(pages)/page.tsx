@@ -1,8 +1,15 @@
+import { FirstCritical } from '#components/alerts/first-critical.tsx';
 import { FirstIncidents } from '#components/incidents/first-incidents.tsx';
 import { Overview } from '#components/overview/overview.tsx';
 import { FirstStart } from '#components/start/lazy-first-start.ts';
 import { systemNames } from '#lib/pages/forms.ts';
-import { readFirst, readFirstIncidents, readFirstServices, readPreferences } from '#lib/pages/page.ts';
+import {
+  readFirst,
+  readFirstCritical,
+  readFirstIncidents,
+  readFirstServices,
+  readPreferences,
+} from '#lib/pages/page.ts';
 
 export const metadata = { title: 'Overview' };
 
@@ -13,10 +20,16 @@ export default async function OverviewPage({ searchParams }: PageProps<'/'>) {
     return <FirstStart systems={await systemNames()} />;
   const { at } = await searchParams;
   const time = typeof at === 'string' ? at : null;
-  const [services, incidents] = await Promise.all([readFirstServices(time), readFirstIncidents(at)]);
+  const [services, incidents, critical] = await Promise.all([
+    readFirstServices(time),
+    readFirstIncidents(at),
+    readFirstCritical(time),
+  ]);
   return (
     <FirstIncidents value={incidents}>
-      <Overview firstServices={{ at: time, read: services }} />
+      <FirstCritical value={critical}>
+        <Overview firstServices={{ at: time, read: services }} />
+      </FirstCritical>
     </FirstIncidents>
   );
 }

@@ -20,6 +20,7 @@ import { Sentences } from '#components/summary/sentences.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto, AlertsDto } from '#lib/alerting/api/schema.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
+import { firesCritical } from '#lib/status/summaries/alert-rows.ts';
 
 import { AcknowledgeDialog } from './acknowledge.tsx';
 import { AlertTable } from './alert-table.tsx';
@@ -43,12 +44,16 @@ const byTime = (alerts: readonly AlertDto[]): AlertGroup[] => [
   },
 ];
 
-/** Groups alerts by a key, in the order of their first alerts. Alerts without a key come last. */
+/** Groups alerts by a key, in the order of their first alerts. Alerts without a key come last, unless only they are critical. */
 const grouped = (
   alerts: readonly AlertDto[],
   keyOf: (alert: AlertDto) => string | null,
 ): (readonly [string | null, readonly AlertDto[]])[] =>
-  [...Map.groupBy(alerts, keyOf)].toSorted(([a], [b]) => Number(a === null) - Number(b === null));
+  [...Map.groupBy(alerts, keyOf)].toSorted(
+    ([a, ofA], [b, ofB]) =>
+      Number(ofB.some(firesCritical)) - Number(ofA.some(firesCritical)) ||
+      Number(a === null) - Number(b === null),
+  );
 
 /** Groups alerts by incident. Each heading shows what broke and who owns the incident. */
 const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {

@@ -1,5 +1,6 @@
 'use client';
 
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { ClusterActions } from '#components/maintenance/actions.tsx';
 import { RestartPlan } from '#components/maintenance/restart-plan.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
@@ -9,13 +10,11 @@ import { CursorProvider } from '#components/charts/cursor.tsx';
 import { StateLanes } from '#components/charts/lanes/state-lanes.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { FleetSection } from '#components/fleet/fleet-section.tsx';
-import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { Availability } from '#components/node/availability.tsx';
 import { KeyCharts } from '#components/node/key-charts.tsx';
 import { OwnAlerts } from '#components/node/own-alerts.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
-import { Lead } from '#components/shell/headline.tsx';
 import { topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -129,23 +128,26 @@ const StatesOnly = ({ cluster }: { cluster: ClusterDto }) => {
   const isPlain = cluster.quorum === null && cluster.system !== 'auto' && cluster.verdict.level !== 'lost';
   return (
     <>
-      <Lead
-        glyph={LEVEL_GLYPH[cluster.verdict.level]}
+      <SubjectLead
+        about={{ cluster: cluster.id }}
+        mark={cluster.verdict.level}
         headline={
           isPlain ? t('consensus.no-consensus', { name: cluster.name }) : text(cluster.verdict.headline)
         }
         className="mb-5"
+        lede={
+          <p className="lede col-start-2 mt-1">
+            {!isPlain && cluster.verdict.detail !== null && `${text(cluster.verdict.detail)} `}
+            {isPlain
+              ? t('consensus.no-consensus-lede', { verdict: text(cluster.verdict.sentence) })
+              : cluster.quorum !== null && t('consensus.equal-lede')}
+            {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
+          </p>
+        }
       >
-        <p className="lede col-start-2 mt-1">
-          {!isPlain && cluster.verdict.detail !== null && `${text(cluster.verdict.detail)} `}
-          {isPlain
-            ? t('consensus.no-consensus-lede', { verdict: text(cluster.verdict.sentence) })
-            : cluster.quorum !== null && t('consensus.equal-lede')}
-          {cluster.verdict.why !== null && ` ${text(cluster.verdict.why)}`}
-        </p>
         <Basis cluster={cluster} />
         <ClusterActions cluster={cluster} />
-      </Lead>
+      </SubjectLead>
       <Availability of={{ cluster: cluster.id }} state={cluster.verdict.level} />
       <OwnAlerts of={{ cluster: cluster.id }} />
       <section className="border-t border-line-2 pt-3">

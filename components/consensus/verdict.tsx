@@ -1,6 +1,5 @@
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { ClusterActions } from '#components/maintenance/actions.tsx';
-import { glyphOfMark } from '#components/marks/glyphs.tsx';
-import { Lead } from '#components/shell/headline.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { SummaryLines } from '#components/summary/summary.tsx';
@@ -64,22 +63,26 @@ export const Verdict = ({ cluster, history }: { cluster: ClusterDto; history: Ro
   const lede = useLede();
   const { mark, title, cause, isOfLeader } = consensusHeadline(cluster);
   return (
-    <Lead
-      glyph={glyphOfMark(mark)}
+    <SubjectLead
+      about={{ cluster: cluster.id }}
+      mark={mark}
+      keepsHeadline
       headline={isOfLeader ? translate(title) : <Sentences texts={[title]} />}
       className="min-w-[min(100%,640px)] flex-1"
+      lede={
+        <div className="lede col-start-2 mt-1" data-testid="lede">
+          {isOfLeader ? <Sentences texts={cause} /> : <SummaryLines summary={cluster.verdict.summary} />}
+          <p>
+            {!isOfLeader && <Sentences texts={leaderSentences(cluster)} />} {lede(cluster, history)}
+          </p>
+        </div>
+      }
     >
-      <div className="lede col-start-2 mt-1" data-testid="lede">
-        {isOfLeader ? <Sentences texts={cause} /> : <SummaryLines summary={cluster.verdict.summary} />}
-        <p>
-          {!isOfLeader && <Sentences texts={leaderSentences(cluster)} />} {lede(cluster, history)}
-        </p>
-      </div>
       <Basis cluster={cluster} />
       {cluster.missingMembers.length + cluster.droppedMembers.length > 0 && (
         <MissingMembers cluster={cluster} />
       )}
       <ClusterActions cluster={cluster} />
-    </Lead>
+    </SubjectLead>
   );
 };

@@ -46,7 +46,7 @@ export const ClusterLink = ({
   children: React.ReactNode;
 }) => (
   <span className="flex w-[40%] flex-none items-center gap-1.5">
-    <Glyph name={LEVEL_GLYPH[row.level]} />
+    <Glyph name={data.criticalIds.includes(row.id) ? 'critical' : LEVEL_GLYPH[row.level]} />
     <a
       className="truncate font-head hover:underline"
       href={withBasePath(topologyPage(row.id, pastOf(data)))}

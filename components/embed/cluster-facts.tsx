@@ -1,11 +1,11 @@
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { NoLeader } from '#components/marks/no-leader.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { PhiSpark } from '#components/marks/spark.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { useLang, useText, useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { isCheck } from '#lib/status/summaries/clusters.ts';
@@ -13,7 +13,7 @@ import { phiText } from '#lib/view/format/number.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { pastOf, topologyPage } from './addresses.ts';
-import { PanelFrame, usePanelNow, Value, Values } from './frame.tsx';
+import { PanelFrame, usePanelNow, useSaid, Value, Values } from './frame.tsx';
 
 const SUSPECT_FROM = 3;
 
@@ -93,21 +93,22 @@ export const ClusterFrame = ({
 }) => {
   const t = useTranslations();
   const { cluster } = data;
-  const write = useText();
-  const { title, cause, subjects } = cluster.verdict.summary;
+  const { level, summary } = cluster.verdict;
+  const said = useSaid(
+    data.headline ?? {
+      mark: level,
+      title: summary.title,
+      cause: summary.cause,
+      names: summary.subjects.map(({ name }) => name),
+    },
+    [cluster.name, ...cluster.summary.voters.map(({ node }) => node)],
+  );
   return (
     <PanelFrame
       title={cluster.title ?? cluster.name}
       note={isCheck(cluster) ? t('ui.check') : cluster.system}
       href={topologyPage(cluster.id, pastOf(data))}
-      glyph={LEVEL_GLYPH[cluster.verdict.level]}
-      sentence={write(title)}
-      cause={cause.map(write).join(' ')}
-      names={[
-        cluster.name,
-        ...subjects.map(({ name }) => name),
-        ...cluster.summary.voters.map(({ node }) => node),
-      ]}
+      {...said}
     >
       <Values>
         {cluster.quorum !== null && (

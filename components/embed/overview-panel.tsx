@@ -56,7 +56,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
                   </b>
                 </>
               ) : (
-                t(`ui.level.${row.level}`)
+                t(data.criticalIds.includes(row.id) ? 'alerts.critical' : `ui.level.${row.level}`)
               )}
             </span>
             {row.quorum !== null && (

@@ -7,6 +7,7 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
 import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+import { isCritical } from '#lib/status/summaries/critical.ts';
 
 /** More members in one place are counted by state. */
 const MAX_MARKS = 5;
@@ -89,8 +90,10 @@ export const GridRow = ({
     <tr data-cluster={id} className={`border-b border-line ${verdict.level === 'lost' ? DOWN : ''}`}>
       <th scope="row" className="py-1 pr-2 pl-1 text-left font-normal">
         <span className="relative flex items-baseline gap-1.5" title={verdict.headline.text}>
-          <Glyph name={LEVEL_GLYPH[verdict.level]} />
-          <span className="sr-only">{t(`ui.level.${verdict.level}`)}</span>
+          <Glyph name={isCritical(cluster) ? 'critical' : LEVEL_GLYPH[verdict.level]} />
+          <span className="sr-only">
+            {t(isCritical(cluster) ? 'alerts.critical' : `ui.level.${verdict.level}`)}
+          </span>
           {depth > 0 && (
             <span aria-hidden="true" className="text-ink-3" style={{ paddingLeft: 12 * (depth - 1) }}>
               └

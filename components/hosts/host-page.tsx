@@ -1,6 +1,7 @@
 'use client';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { StopAnswer } from '#components/maintenance/answer.tsx';
 import { MaintenanceButton } from '#components/maintenance/begin.tsx';
@@ -78,12 +79,19 @@ export const HostPage = ({ host }: { host: string }) => {
   const up = nodes.filter(({ state }) => state === 'up').length;
   return (
     <>
-      <Lead glyph={shownState(worst)} headline={t('hosts.headline', { host, up, count: nodes.length })}>
-        <p className="lede col-start-2 mt-1">{[hasTitle && host, zone, rack].filter(Boolean).join(', ')}</p>
+      <SubjectLead
+        about={{ host: placeOf(worst).host ?? host }}
+        mark={shownState(worst)}
+        keepsHeadline
+        headline={t('hosts.headline', { host, up, count: nodes.length })}
+        lede={
+          <p className="lede col-start-2 mt-1">{[hasTitle && host, zone, rack].filter(Boolean).join(', ')}</p>
+        }
+      >
         <div className="col-start-2 mt-3 empty:hidden">
           <TitleButton kind="host" id={placeOf(worst).host ?? host} />
         </div>
-      </Lead>
+      </SubjectLead>
       <div className="mt-5 grid gap-x-10 gap-y-6 *:min-w-0 lg:grid-cols-[minmax(0,1fr)_400px]">
         <div className="grid grid-cols-1 content-start gap-6">
           <NodeTable nodes={nodes} />

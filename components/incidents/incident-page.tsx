@@ -179,7 +179,7 @@ export const IncidentPage = ({
     <>
       {head !== null && (
         <SummaryLead
-          glyph={head.state === 'open' ? head.severity : head.isUnmonitored ? 'unknown' : 'up'}
+          mark={head.state === 'open' ? head.severity : head.isUnmonitored ? 'unknown' : 'up'}
           summary={head.summary}
         >
           <Status incident={head} />

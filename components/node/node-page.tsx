@@ -1,5 +1,6 @@
 'use client';
 
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { StateLanes } from '#components/charts/lanes/state-lanes.tsx';
 import { NodeActions } from '#components/maintenance/actions.tsx';
@@ -8,13 +9,11 @@ import { CheckFacts } from '#components/checks/check-facts.tsx';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { NodeSignals } from '#components/logs/node-signals.tsx';
 import { Fact } from '#components/marks/fact.tsx';
-import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
 import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
 import { NodeCalls, NodeHost } from '#components/services/node-section.tsx';
-import { Lead } from '#components/shell/headline.tsx';
 import { hostHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -147,31 +146,34 @@ const Page = ({ node }: { node: NodeDto }) => {
   return (
     <CursorProvider>
       <div className="mb-5 flex flex-wrap items-start gap-x-10 gap-y-3">
-        <Lead
-          glyph={glyphOfMark(mark)}
+        <SubjectLead
+          about={whole}
+          mark={mark}
           headline={
             isLong && mark !== 'cut-off'
               ? t('headline.failing', { name: check ?? node.title ?? node.name, state: node.state })
               : sentence
           }
           className="flex-1 basis-72"
+          lede={
+            <p className="lede col-start-2 mt-1">
+              <Conditions node={node} />
+              {isLong && node.failure !== undefined && t('check.reason', { ...node.failure })}
+              {shownState(node) !== 'degraded' &&
+                (node.failure === undefined ||
+                  node.failure.kind === 'paused' ||
+                  node.flags.includes('withheld')) &&
+                node.suspicion.explain.text}
+              {node.suspicion.limitedBy !== null && node.state === 'suspect' && (
+                <span className="tag ml-2" title={node.suspicion.limitedBy.text} data-testid="limited">
+                  {t('ui.limited')}
+                </span>
+              )}
+            </p>
+          }
         >
-          <p className="lede col-start-2 mt-1">
-            <Conditions node={node} />
-            {isLong && node.failure !== undefined && t('check.reason', { ...node.failure })}
-            {shownState(node) !== 'degraded' &&
-              (node.failure === undefined ||
-                node.failure.kind === 'paused' ||
-                node.flags.includes('withheld')) &&
-              node.suspicion.explain.text}
-            {node.suspicion.limitedBy !== null && node.state === 'suspect' && (
-              <span className="tag ml-2" title={node.suspicion.limitedBy.text} data-testid="limited">
-                {t('ui.limited')}
-              </span>
-            )}
-          </p>
           <NodeActions node={node} check={check} />
-        </Lead>
+        </SubjectLead>
         {shownState(node) === 'suspect' && <Countdown node={node} />}
       </div>
       <Facts node={node} check={check} />

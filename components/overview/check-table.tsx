@@ -1,5 +1,7 @@
 import { useState } from 'react';
 
+import { CriticalMark } from '#components/alerts/marks.tsx';
+import { useCritical } from '#components/alerts/use-critical.ts';
 import { useValues } from '#components/explore/use-answers.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
@@ -20,6 +22,7 @@ import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 import { hasNews, worstFirst } from '#lib/status/summaries/clusters.ts';
+import { isCritical } from '#lib/status/summaries/critical.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { LevelHistory, useLevelLog } from './level-history.tsx';
@@ -78,7 +81,10 @@ export const CheckTable = ({
       .nodes.values()
       .flatMap((node) => node.clusters.map(({ id }) => [id, node] as const)),
   );
-  const shown = worstFirst(checks).filter((check, i) => isWhole || i < SHOWN || hasNews(check));
+  const critical = useCritical();
+  const shown = worstFirst(checks, critical).filter(
+    (check, i) => isWhole || i < SHOWN || hasNews(check) || isCritical(check, critical),
+  );
   const uptimeText = (id: string): string => {
     const segments = log?.timeline.lanes.find(({ subject }) => subject === id)?.segments ?? [];
     const { share } = uptimeOf(
@@ -90,15 +96,26 @@ export const CheckTable = ({
     <section className="mb-5" data-testid="checks">
       <SectionHead title={t('ui.checks')} note={useRange().text} />
       <ul>
-        {shown.map(({ id }) => {
+        {shown.map((check) => {
+          const { id } = check;
+          const probes = critical?.probes.find(({ cluster }) => cluster === id);
           const node = nodes.get(id);
           const responseMs = node?.state === 'down' ? undefined : responses?.get(node?.id);
           const expiresAt = expiries?.get(node?.id);
           return (
             <li key={id} data-check={id} className={ROW}>
-              <span className="w-23">{node && <StateMark state={shownState(node)} />}</span>
+              <span className="w-23">
+                {isCritical(check, critical) ? (
+                  <CriticalMark />
+                ) : (
+                  node && <StateMark state={shownState(node)} />
+                )}
+              </span>
               <span className="min-w-0 grow basis-48 wrap-anywhere">
                 <CheckName id={id} node={node} />
+                {probes !== undefined && (
+                  <span className="text-12 text-down-ink"> {t('critical.failing-probes', probes)}</span>
+                )}
                 {node?.failure !== undefined && (
                   <span className="note">
                     {' '}

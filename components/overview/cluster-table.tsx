@@ -1,11 +1,12 @@
 import { useState } from 'react';
 
+import { useCritical } from '#components/alerts/use-critical.ts';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Name, ShortName, useShortNames } from '#components/marks/short-name.tsx';
-import { AlertCount } from '#components/alerts/marks.tsx';
+import { AlertCount, CriticalMark } from '#components/alerts/marks.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
@@ -22,6 +23,7 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { hasNews } from '#lib/status/summaries/clusters.ts';
+import { isCritical } from '#lib/status/summaries/critical.ts';
 import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
@@ -36,6 +38,8 @@ interface RowProps {
   readonly log: Log | undefined;
   /** Whether the headline is about this cluster. */
   readonly isFirst: boolean;
+  /** It is healthy, but something of it is critical. */
+  readonly isMarked: boolean;
 }
 
 /** The page with the cluster's leader, or with its nodes if it needs no leader. */
@@ -108,7 +112,7 @@ const Why = ({ cluster: { id, verdict } }: Pick<RowProps, 'cluster'>) => {
   );
 };
 
-const Row = ({ cluster, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
+const Row = ({ cluster, log, isFirst, isMarked, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
   const t = useTranslations();
   const { summary, quorum, verdict } = cluster;
   const isSaid = isFirst && summary.nodes.suspect === 0;
@@ -117,9 +121,7 @@ const Row = ({ cluster, log, isFirst, hasConsensus }: RowProps & { hasConsensus:
   return (
     <>
       <tr className={hasWhy ? 'has-why' : ''} data-cluster={cluster.id}>
-        <td>
-          <LevelMark level={verdict.level} />
-        </td>
+        <td>{isMarked ? <CriticalMark /> : <LevelMark level={verdict.level} />}</td>
         <td className="wrap py-1">
           <Link href={pageOf(cluster)} className="mr-1 font-head">
             <Name kind="cluster" id={cluster.id} />
@@ -184,12 +186,12 @@ const Row = ({ cluster, log, isFirst, hasConsensus }: RowProps & { hasConsensus:
 };
 
 /** A cluster on phones: two lines with the reason in between. The whole row links to the cluster's page. */
-const Phone = ({ cluster, log, isFirst }: RowProps) => {
+const Phone = ({ cluster, log, isFirst, isMarked }: RowProps) => {
   const t = useTranslations();
   const { leader, quorum, summary, verdict } = cluster;
   return (
     <li className="relative grid grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 gap-y-1 border-t border-line py-2.5">
-      <LevelMark level={verdict.level} />
+      {isMarked ? <CriticalMark /> : <LevelMark level={verdict.level} />}
       <span>
         <Link href={pageOf(cluster)} className="font-head after:absolute after:inset-0">
           <Name kind="cluster" id={cluster.id} />
@@ -244,12 +246,20 @@ export const ClusterTable = ({
   const [isWhole, setWhole] = useState(false);
   const log = useLevelLog(clusters);
   const hasConsensus = clusters.some(({ quorum, leader }) => quorum !== null || leader !== null);
+  const besides = useCritical();
   const rows = clusters
     .filter((cluster, i) => {
       const { critical, warning } = cluster.summary.firing;
-      return isWhole || i < SHOWN || hasNews(cluster) || critical + warning > 0;
+      return (
+        isWhole || i < SHOWN || hasNews(cluster) || critical + warning > 0 || isCritical(cluster, besides)
+      );
     })
-    .map((cluster) => ({ cluster, log, isFirst: cluster === inHeadline }));
+    .map((cluster) => ({
+      cluster,
+      log,
+      isFirst: cluster === inHeadline,
+      isMarked: isCritical(cluster, besides),
+    }));
   return (
     <div className="mb-5">
       <div className="max-lg:hidden">

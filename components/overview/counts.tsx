@@ -1,4 +1,5 @@
 import { AlertCount } from '#components/alerts/marks.tsx';
+import { useCritical } from '#components/alerts/use-critical.ts';
 import { LEVEL_GLYPH, LEVEL_INK } from '#components/marks/glyphs.tsx';
 import { Count, StateCount } from '#components/marks/state.tsx';
 import { useAlertCounts } from '#components/shell/alert-counts.ts';
@@ -9,6 +10,7 @@ import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { isCritical } from '#lib/status/summaries/critical.ts';
 
 export const STATES_WORST_FIRST = ['down', 'suspect', 'recovering', 'unknown', 'up'] as const;
 export const SHOWN_STATES = [
@@ -47,7 +49,10 @@ export const Totals = ({
   const t = useTranslations();
   const { nodes } = useSnapshot();
   const alerts = useAlertCounts();
-  const byLevel = Object.groupBy(clusters, ({ verdict }) => verdict.level);
+  const besides = useCritical();
+  const { critical = [], ...byLevel } = Object.groupBy(clusters, (cluster) =>
+    isCritical(cluster, besides) ? 'critical' : cluster.verdict.level,
+  );
   const byState = Object.groupBy(nodes.values(), shownState);
   const inLevel = (level: Level): number => (byLevel[level]?.length ?? 0) + (ofSites?.clusters[level] ?? 0);
   const inState = (state: ShownState): number =>
@@ -56,8 +61,13 @@ export const Totals = ({
     (alerts?.[word] ?? 0) + (ofSites?.alerts[word] ?? 0);
   return (
     <dl className="grid w-84 grid-cols-[auto_1fr] gap-x-4 gap-y-1 pt-1.5 text-12 whitespace-nowrap text-ink-3 max-xl:hidden">
-      {LEVELS_WORST_FIRST.some((level) => inLevel(level) > 0) && (
+      {(critical.length > 0 || LEVELS_WORST_FIRST.some((level) => inLevel(level) > 0)) && (
         <Line term={t('ui.clusters')}>
+          {critical.length > 0 && (
+            <Total id="critical-clusters" word={t('alerts.critical')}>
+              <AlertCount word="critical" count={critical.length} />
+            </Total>
+          )}
           {LEVELS_WORST_FIRST.map(
             (level) =>
               inLevel(level) > 0 && (

@@ -4,6 +4,7 @@ import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
+import { useCritical } from '#components/alerts/use-critical.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
@@ -131,7 +132,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   );
   const services = useWorst(firstServices);
   const kinds = useKinds(services);
-  const sorted = worstFirst(kinds.clusters);
+  const sorted = worstFirst(kinds.clusters, useCritical());
   const [worst] = sorted;
   const isDrawn = worst !== undefined && !isFleet(sizeOf(worst));
   const fleet = isDrawn || worst === undefined ? largestFleet(clusters) : worst;

@@ -1,15 +1,17 @@
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
+import { useCritical } from '#components/alerts/use-critical.ts';
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
-import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { ServiceIncidentLead } from '#components/services/incident-lead.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
-import { Headline, Lead } from '#components/shell/headline.tsx';
+import { Headline } from '#components/shell/headline.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { SummaryLead } from '#components/summary/summary.tsx';
 import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
+import { NOTHING_CRITICAL } from '#lib/status/summaries/critical.ts';
 import { overviewHeadline } from '#lib/status/summaries/overview.ts';
 
 import { useHeadline } from './use-headline.ts';
@@ -28,7 +30,10 @@ export const Verdict = ({
 }) => {
   const t = useTranslations();
   const { hosts } = useKinds(services);
-  const { sentence = '', lede = '' } = useHeadline(clusters, hosts) ?? {};
+  const { count, probes } = useCritical() ?? NOTHING_CRITICAL;
+  const isCalm = count + probes.length === 0;
+  const { level, sentence: ofClusters = '', lede = '' } = useHeadline(clusters, hosts) ?? {};
+  const sentence = isCalm || level !== 'healthy' ? ofClusters : '';
   const { at } = useSnapshot();
   const translate = useTranslate();
   const troubleText = useTroubleText();
@@ -37,11 +42,11 @@ export const Verdict = ({
   const className = 'min-w-0 grow basis-110';
   if (headline.about === 'service-incident')
     return (
-      <ServiceIncidentLead incidents={incidents}>
+      <ServiceIncidentLead incidents={incidents} about={{}}>
         {sentence} {more}
       </ServiceIncidentLead>
     );
-  if (headline.about === 'nothing')
+  if (headline.about === 'nothing' && isCalm)
     return at === null ? (
       <div className="skeleton h-14 grow basis-110" />
     ) : (
@@ -53,7 +58,7 @@ export const Verdict = ({
   if (headline.about === 'cluster') {
     const { summary, incident } = headline;
     return (
-      <SummaryLead summary={summary} glyph={glyphOfMark(headline.mark)} className={className}>
+      <SummaryLead summary={summary} mark={headline.mark} about={{}} className={className}>
         <p className="mt-0.5">
           {lede} {detail} {unread} {incident !== undefined && <IncidentLink id={incident.id} />} {more}
         </p>
@@ -62,10 +67,16 @@ export const Verdict = ({
     );
   }
   return (
-    <Lead glyph={glyphOfMark(headline.mark)} headline={translate(headline.title)} className={className}>
-      <p className="lede col-start-2 mt-1" data-testid="lede">
-        {headline.about === 'all' ? `${lede} ${detail}` : `${detail} ${sentence} ${lede}`} {unread} {more}
-      </p>
-    </Lead>
+    <SubjectLead
+      about={{}}
+      mark={headline.about === 'nothing' ? 'healthy' : headline.mark}
+      headline={translate(headline.title)}
+      className={className}
+      lede={
+        <p className="lede col-start-2 mt-1" data-testid="lede">
+          {headline.about === 'all' ? `${lede} ${detail}` : `${detail} ${sentence} ${lede}`} {unread} {more}
+        </p>
+      }
+    />
   );
 };

@@ -1,13 +1,13 @@
 'use client';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
-import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { CreateAlert } from '#components/rules/create-alert.tsx';
 import { PageFailure } from '#components/shell/failure.tsx';
-import { Headline, Lead } from '#components/shell/headline.tsx';
+import { Headline } from '#components/shell/headline.tsx';
 import { SERVICES_HREF } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -62,26 +62,30 @@ export const ServicePage = ({ id }: { id: string }) => {
   return (
     <>
       {own.length > 0 ? (
-        <ServiceIncidentLead incidents={own}>{facts} ·</ServiceIncidentLead>
+        <ServiceIncidentLead incidents={own} about={{ service: id }}>
+          {facts} ·
+        </ServiceIncidentLead>
       ) : (
-        <Lead
-          glyph={LEVEL_GLYPH[trouble.headline !== null && level === 'healthy' ? 'degraded' : level]}
+        <SubjectLead
+          about={{ service: id }}
+          mark={trouble.headline !== null && level === 'healthy' ? 'degraded' : level}
           headline={
             trouble.headline ??
             t(level === 'unknown' ? 'services.one-unknown' : 'services.one-well', { name })
           }
-        >
-          <div className="lede col-start-2 mt-1">
-            <p>{trouble.detail}</p>
-            <p className="flex flex-wrap gap-x-4">
-              {calls.some(isOwnFailure) && <FailingSince id={id} />}
-              <span>{facts}</span>
-            </p>
-            <BriefIncidents
-              incidents={incidents.filter(({ summary }) => summary.subjects.some((each) => each.id === id))}
-            />
-          </div>
-        </Lead>
+          lede={
+            <div className="lede col-start-2 mt-1">
+              <p>{trouble.detail}</p>
+              <p className="flex flex-wrap gap-x-4">
+                {calls.some(isOwnFailure) && <FailingSince id={id} />}
+                <span>{facts}</span>
+              </p>
+              <BriefIncidents
+                incidents={incidents.filter(({ summary }) => summary.subjects.some((each) => each.id === id))}
+              />
+            </div>
+          }
+        />
       )}
       <div className="mt-3 flex flex-wrap gap-2 sm:pl-8">
         {isEditor && incoming.length > 0 && (

@@ -1,11 +1,10 @@
 import { useRef } from 'react';
 
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
-import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';
-import { Lead } from '#components/shell/headline.tsx';
 import { SearchBox } from '#components/shell/search-box.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useOptions } from '#components/shell/use-options.ts';
@@ -42,13 +41,20 @@ export const ServicesView = ({ children }: { children: React.ReactNode }) => {
   return (
     <>
       {incidents.length > 0 ? (
-        <ServiceIncidentLead incidents={incidents}>{totals}</ServiceIncidentLead>
+        <ServiceIncidentLead incidents={incidents} about={{ service: '*' }}>
+          {totals}
+        </ServiceIncidentLead>
       ) : (
-        <Lead glyph={glyphOfMark(mark)} headline={translate(title)}>
-          <p className="lede col-start-2 mt-1">
-            <Sentences texts={cause} /> {totals}
-          </p>
-        </Lead>
+        <SubjectLead
+          about={{ service: '*' }}
+          mark={mark}
+          headline={translate(title)}
+          lede={
+            <p className="lede col-start-2 mt-1">
+              <Sentences texts={cause} /> {totals}
+            </p>
+          }
+        />
       )}
       {children}
       <div className="my-4 flex flex-wrap items-center gap-3">

@@ -1,14 +1,15 @@
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
+import { useCritical } from '#components/alerts/use-critical.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { LEVELS_WORST_FIRST, Totals } from '#components/overview/counts.tsx';
 import { useHeadline } from '#components/overview/use-headline.ts';
 import { Verdict } from '#components/overview/verdict.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
-import { Lead } from '#components/shell/headline.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
 import type { Level } from '#lib/model/clusters/node.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
+import { NOTHING_CRITICAL } from '#lib/status/summaries/critical.ts';
 import { shownCounts } from '#lib/view/site-counts.ts';
 
 import { sumOf, useSiteText } from './marks.tsx';
@@ -57,24 +58,30 @@ const HubVerdict = ({ data, clusters, services }: Own & { data: SitesDto | undef
   const troubleText = useTroubleText();
   const { level, sentence, lede, isPlanned } = useSitesHeadline(data);
   const ofServices = services === undefined ? null : (troubleText(services, 1)?.headline ?? null);
+  const { count, probes } = useCritical() ?? NOTHING_CRITICAL;
+  const isCritical = count + probes.length > 0;
   const isOwnFirst =
     level === 'healthy'
       ? ofServices !== null ||
         clusters.some(({ verdict }) => verdict.level !== 'healthy' || verdict.diagnosis !== null)
       : LEVELS_WORST_FIRST.indexOf(own?.level ?? 'healthy') <= LEVELS_WORST_FIRST.indexOf(level);
-  if (own !== null && isOwnFirst)
+  if ((own !== null && isOwnFirst) || (isCritical && level === 'healthy'))
     return <Verdict clusters={clusters} services={services} more={[sentence, ...lede].join(between)} />;
-  const here = [own?.sentence ?? [], ofServices ?? []].flat().join(between);
+  const here = [isCritical && own?.level === 'healthy' ? [] : (own?.sentence ?? []), ofServices ?? []]
+    .flat()
+    .join(between);
   return (
-    <Lead
-      glyph={isPlanned ? 'maintenance' : LEVEL_GLYPH[level]}
+    <SubjectLead
+      about={{}}
+      mark={isPlanned ? 'maintenance' : level}
       headline={sentence}
       className="min-w-0 grow basis-110"
-    >
-      <p className="lede col-start-2 mt-1" data-testid="lede">
-        {[...lede, ...(here === '' ? [] : [t('sites.here', { text: here })])].join(between)}
-      </p>
-    </Lead>
+      lede={
+        <p className="lede col-start-2 mt-1" data-testid="lede">
+          {[...lede, ...(here === '' ? [] : [t('sites.here', { text: here })])].join(between)}
+        </p>
+      }
+    />
   );
 };
 

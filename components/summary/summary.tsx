@@ -1,11 +1,14 @@
 import { useState } from 'react';
 
-import type { GlyphName } from '#components/marks/glyphs.tsx';
+import { SubjectLead } from '#components/alerts/subject-lead.tsx';
+import type { About } from '#components/alerts/use-critical.ts';
+import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { SummaryDto } from '#lib/events/api/schema.ts';
 import { causeAfterTitle } from '#lib/status/summaries/headline.ts';
+import type { Headline } from '#lib/status/summaries/headline.ts';
 
 import { Sentences, SubjectName } from './sentences.tsx';
 import type { Subject } from './sentences.tsx';
@@ -56,23 +59,30 @@ export const SummaryLines = ({ summary }: { summary: SummaryDto }) => {
 /** The top of a page: the title of a summary, its lines, and the children below them. */
 export const SummaryLead = ({
   summary,
-  glyph,
+  mark,
+  about,
   className = '',
   children,
 }: {
   summary: SummaryDto;
-  glyph: GlyphName;
+  mark: Headline['mark'];
+  /** Whose critical alerts it adds; absent: none. */
+  about?: About;
   className?: string;
   children?: React.ReactNode;
-}) => (
-  <Lead
-    glyph={glyph}
-    headline={<Sentences texts={[summary.title]} subjects={summary.subjects} />}
-    className={className}
-  >
+}) => {
+  const headline = <Sentences texts={[summary.title]} subjects={summary.subjects} />;
+  const lede = (
     <div className="lede col-start-2 mt-1 max-sm:col-span-2 max-sm:col-start-1" data-testid="lede">
       <SummaryLines summary={summary} />
       {children}
     </div>
-  </Lead>
-);
+  );
+  return about === undefined ? (
+    <Lead glyph={glyphOfMark(mark)} headline={headline} className={className}>
+      {lede}
+    </Lead>
+  ) : (
+    <SubjectLead {...{ about, mark, headline, lede, className }} />
+  );
+};

@@ -1,4 +1,4 @@
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { TermText } from '#components/marks/term.tsx';
@@ -16,7 +16,8 @@ export const ClusterHead = ({ cluster }: { cluster: ClusterDto }) => {
   const { commit, leader, quorum, summary, verdict } = cluster;
   return (
     <SummaryLead
-      glyph={LEVEL_GLYPH[verdict.level]}
+      mark={verdict.level}
+      about={{ cluster: cluster.id }}
       summary={
         verdict.level === 'healthy' && verdict.detail === null
           ? { ...verdict.summary, impact: [] }

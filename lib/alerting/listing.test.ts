@@ -62,3 +62,18 @@ test('an alert behind thousands of more urgent ones is named, counted and found'
   assert.deepEqual([found.total, found.counts.critical], [1, 3000]);
   assert.equal(found.inhibitors.get('n7'), 'NodeDown');
 });
+
+test('a headline gets the critical alerts that fire, except the built-in ones that repeat it', () => {
+  const builtin = (rule: string) => alert(rule, { rule, ruleId: `ready-${rule}` });
+  const alerts = [
+    ...['NodeDown', 'QuorumLost', 'WritesFailing', 'WatchdogMissed'].map(builtin),
+    alert('own', { labels: { instance: 'db:9100' } }),
+    alert('warning', { severity: 'warning' }),
+    alert('silenced', { state: 'suppressed' }),
+  ];
+  const idsOf = (query: Partial<ListQuery>) =>
+    list(alerts, { states: ['firing'], isForHeadline: true, ...query }).alerts.map(({ status }) => status.id);
+  assert.deepEqual(idsOf({}), ['WatchdogMissed', 'own']);
+  assert.deepEqual(idsOf({ machines: ['db:9100'] }), ['own']);
+  assert.deepEqual(idsOf({ machines: [] }), []);
+});

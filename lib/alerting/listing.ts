@@ -9,6 +9,7 @@ import type { Titles } from '#lib/model/titles.ts';
 import { nodeClusters, subjectIn } from './node-clusters.ts';
 import type { Topology } from './node-clusters.ts';
 import { clusterOf } from './rules/cluster-label.ts';
+import { isToldByVerdict } from './told-by-verdict.ts';
 
 /** An alert in a list. */
 export interface Listed {
@@ -35,6 +36,10 @@ export interface ListQuery extends Scope {
   readonly states: readonly ListedState[];
   /** See `alertFilter`. */
   readonly filter: string;
+  /** Only those whose label `node`, `instance` or `host` has one of these values. */
+  readonly machines?: readonly string[];
+  /** Only critical ones that don't repeat a verdict. */
+  readonly isForHeadline?: boolean;
   readonly externalLabels?: Labels;
   readonly titles?: Titles;
   /** How many of the most urgent ones are returned. */
@@ -136,6 +141,13 @@ const isInScope = (topology: Topology, { ids, incident, cluster }: Scope) => {
     (cluster === null || isOfCluster(status));
 };
 
+const isSelected = (topology: Topology, { machines, isForHeadline = false }: ListQuery) => {
+  const names = new Set<string | undefined>(machines);
+  return ({ status }: Listed): boolean =>
+    (!isForHeadline || (status.severity === 'critical' && !isToldByVerdict(topology, status))) &&
+    (machines === undefined || ['node', 'instance', 'host'].some((label) => names.has(status.labels[label])));
+};
+
 const matchesFilter = (topology: Topology, { filter, externalLabels, titles }: ListQuery) => {
   if (filter === '') return () => true;
   const matches = alertFilter(filter, externalLabels, titles);
@@ -161,7 +173,9 @@ export const listAlerts = (
   const incident = query.incident === null ? null : afterMerges(projection, query.incident);
   const inScope = active.concat(ended).filter(isInScope(projection, { ...query, incident }));
   const matches = matchesFilter(projection, query);
-  const matching = inScope.filter((alert) => query.states.includes(stateOf(alert)) && matches(alert));
+  const matching = inScope
+    .filter(isSelected(projection, query))
+    .filter((alert) => query.states.includes(stateOf(alert)) && matches(alert));
   const alerts = mostUrgent(matching, matching.length <= (query.whole ?? 0) ? matching.length : query.limit);
   const inhibitors = alerts.flatMap(({ status }) => projection.alerts.get(status.inhibitedBy ?? '') ?? []);
   return {

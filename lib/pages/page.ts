@@ -15,6 +15,7 @@ import { isTimeZone } from '#lib/model/local-time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { namesBy, NO_NAMING } from '#lib/model/titles.ts';
 import type { Naming, Titles } from '#lib/model/titles.ts';
+import type { CriticalDto } from '#lib/status/critical-schema.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import type { TraceDto } from '#lib/traces/api/schema.ts';
 
@@ -129,6 +130,14 @@ export const readFirstIncidents = async (
   const read = async (): Promise<readonly IncidentDto[]> =>
     server().readOpenIncidents({ lang: (await readPreferences()).lang, at: timeOf(at) });
   return { at, read: (await mayRead()) ? await promptOr(read(), []) : [] };
+};
+
+/** What is critical at a page's time; null: it can't be read in time. */
+export const readFirstCritical = async (
+  at: string | null,
+): Promise<{ at: string | null; read: CriticalDto } | null> => {
+  const read = async () => ({ at, read: await server().readCritical({ at: timeOf(at) }) });
+  return (await mayRead()) ? promptOr(read(), null) : null;
 };
 
 /** What an incident's page says first; null: unknown, or not in time. */

@@ -12,6 +12,7 @@ import { langIn } from '#lib/http/request.ts';
 import { readIncidentHead, readOpenIncidents } from '#lib/incidents/api/incidents.ts';
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import { renderText } from '#lib/messages/render.ts';
+import { readCritical } from '#lib/status/critical.ts';
 import { countClusters, readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
 import { systemNames } from '#lib/targets/api/targets.ts';
 import { readTrace } from '#lib/traces/api/traces.ts';
@@ -33,6 +34,7 @@ export const SERVER_CODE = {
   problemOf,
   readCluster,
   readClusters,
+  readCritical,
   readFramedEmbed,
   readIncidentHead,
   readInfrastructure,

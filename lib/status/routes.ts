@@ -10,6 +10,8 @@ import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.
 import { route } from '#lib/http/route.ts';
 import { NODE_STATES } from '#lib/model/clusters/node.ts';
 
+import { CriticalSchema } from './critical-schema.ts';
+import { CRITICAL_QUERY, readCritical } from './critical.ts';
 import { profileRoutes } from './profile-routes.ts';
 import {
   GROUPS_QUERY,
@@ -46,6 +48,13 @@ export const stateRoutes = [
     isBatched: true,
     answer: StatusSchema,
     handle: ({ query, lang }) => readStatus({ lang, at: query.at }),
+  }),
+  route('get /api/critical', {
+    summary: 'The critical alerts and failing probes that no verdict tells of',
+    query: { ...LANG, ...CRITICAL_QUERY },
+    isBatched: true,
+    answer: CriticalSchema,
+    handle: ({ query }) => readCritical(query),
   }),
   route('get /api/clusters', {
     summary: 'Clusters, worst first',

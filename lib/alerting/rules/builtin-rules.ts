@@ -10,6 +10,7 @@ import { TESTS, testFileOf } from './builtin-tests.ts';
 import { CERTIFICATE_RULES } from './certificate-rules.ts';
 import { FINDING_RULES } from './finding-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
+import { PROBE_RULES } from './probe-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 import { SERVICE_RULES } from './service-rules.ts';
 import { SITE_RULES } from './site-rules.ts';
@@ -205,6 +206,7 @@ const FOR_ALL: readonly BuiltinRule[] = [
   ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
   ...FINDING_RULES,
   ...CERTIFICATE_RULES,
+  ...PROBE_RULES,
   ...[...OWN_RULES, ...SERVICE_RULES, ...SITE_RULES].map((rule) => ({
     ...rule,
     isClusterless: true as const,

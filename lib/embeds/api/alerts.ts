@@ -4,7 +4,7 @@ import { shortSubject } from '#lib/model/alerts/subject.ts';
 import { readTimeline } from '#lib/status/read.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
 import type { AlertLane } from '#lib/status/summaries/alert-rows.ts';
-import { alertLanes, alertRows } from '#lib/status/summaries/alert-rows.ts';
+import { alertLanes, alertRows, firesCritical } from '#lib/status/summaries/alert-rows.ts';
 import { alertsHeadline } from '#lib/status/summaries/alerts.ts';
 
 import { rowOf } from './cluster-row.ts';
@@ -100,7 +100,6 @@ export const readCurrentAlerts = async (options: EmbedOptions): Promise<EmbedOf<
 };
 
 const isFiring = ({ state }: AlertLane): boolean => state === 'firing';
-const isCritical = (alert: AlertLane): boolean => isFiring(alert) && alert.severity === 'critical';
 
 /** The alerts of the panel's range, resolved and silenced ones included. */
 export const readAlertTimeline = async (options: EmbedOptions): Promise<EmbedOf<'timeline'>> => {
@@ -111,7 +110,7 @@ export const readAlertTimeline = async (options: EmbedOptions): Promise<EmbedOf<
     panel: 'timeline',
     ...common,
     counts: {
-      critical: fired.filter(isCritical).length,
+      critical: fired.filter(firesCritical).length,
       firing: fired.filter(isFiring).length,
       total: fired.length,
     },
@@ -119,7 +118,8 @@ export const readAlertTimeline = async (options: EmbedOptions): Promise<EmbedOf<
     rows: rowsOf(lanes, true),
     alerts: fired
       .toSorted(
-        (a, b) => Number(isCritical(b)) - Number(isCritical(a)) || Number(isFiring(b)) - Number(isFiring(a)),
+        (a, b) =>
+          Number(firesCritical(b)) - Number(firesCritical(a)) || Number(isFiring(b)) - Number(isFiring(a)),
       )
       .slice(0, MAX_ROWS)
       .map(({ id, rule, severity, state, labels }) => ({

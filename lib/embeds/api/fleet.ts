@@ -23,7 +23,7 @@ const markOf = (node: NodeRowDto, { leader, summary }: ClusterRowDto): (typeof M
 
 /** The fleet map: how many members of each cluster are in which state, by zone, rack or host. */
 export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>> => {
-  const [{ at, clusters, headline }, { nodes: all }] = await Promise.all([
+  const [{ at, clusters, headline, criticalIds }, { nodes: all }] = await Promise.all([
     readAllClusters(options),
     readNodes({ lang: options.lang, at: options.at, limit: Infinity }),
   ]);
@@ -40,6 +40,7 @@ export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>
     panel: 'fleet',
     ...frameOf(options, at),
     headline,
+    criticalIds,
     total: clusters.length,
     columns,
     rows: shown.map((cluster) => {

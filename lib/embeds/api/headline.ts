@@ -6,9 +6,13 @@ import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Translate } from '#lib/messages/translator.ts';
+import type { CriticalDto } from '#lib/status/critical-schema.ts';
+import { readCritical } from '#lib/status/critical.ts';
+import type { CriticalQuery } from '#lib/status/critical.ts';
 import { readClusters } from '#lib/status/read.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
 import { kindsOf, worstFirst } from '#lib/status/summaries/clusters.ts';
+import { isCritical, NOTHING_CRITICAL, withCritical } from '#lib/status/summaries/critical.ts';
 import type { Headline } from '#lib/status/summaries/headline.ts';
 import { overviewHeadline } from '#lib/status/summaries/overview.ts';
 
@@ -37,6 +41,10 @@ export const headlineDto = (
 export const incidentsFor = (options: EmbedOptions): Promise<readonly IncidentDto[]> =>
   promptOr(readOpenIncidents(options), []);
 
+/** The critical alerts and failing probes of a panel's subject; none if they can't be read in time. */
+export const criticalFor = ({ at }: EmbedOptions, about: CriticalQuery = {}): Promise<CriticalDto> =>
+  promptOr(readCritical({ ...about, at }), NOTHING_CRITICAL);
+
 /** Services, their calls and hosts, the worst first. */
 export const servicesFor = ({ at }: EmbedOptions, limit: number): Promise<InfrastructureDto> =>
   readInfrastructure({ workload: null, node: null, only: null, q: null, rangeMs: null, at, limit });
@@ -45,23 +53,28 @@ const MAX_HOSTS = 1000;
 
 /** All clusters as the Overview has them: worst first, by kind, and with its headline. */
 export const readAllClusters = async (options: EmbedOptions) => {
-  const [{ at, clusters }, { nodes }, incidents, services] = await Promise.all([
+  const [{ at, clusters }, { nodes }, incidents, services, critical] = await Promise.all([
     readClusters(options),
     snapshot(live(), options.at).state(),
     incidentsFor(options),
     promptOr<InfrastructureDto | undefined>(servicesFor(options, MAX_HOSTS), undefined),
+    criticalFor(options),
   ]);
   const exporters = services?.hosts.flatMap(({ node }) => nodes.get(node ?? '')?.clusters ?? []) ?? [];
   const kinds = kindsOf(
     clusters,
     exporters.map(({ id }) => id),
   );
-  const sorted = worstFirst(clusters);
+  const sorted = worstFirst(clusters, critical);
   const said = overviewHeadline(
     { clusters, hosts: kinds.hosts, incidents, services },
     options.lang,
     translatorOf(options),
   );
-  const headline = { ...headlineDto(said, options), level: sorted[0]?.verdict.level ?? 'unknown' };
-  return { at, clusters: sorted, kinds, headline };
+  const headline = {
+    ...headlineDto(withCritical(said, critical), options),
+    level: sorted[0]?.verdict.level ?? 'unknown',
+  };
+  const criticalIds = sorted.flatMap((cluster) => (isCritical(cluster, critical) ? cluster.id : []));
+  return { at, clusters: sorted, kinds, headline, criticalIds };
 };

@@ -12,7 +12,8 @@ import { readCluster, readClusters, readNode, readNodes, readTimeline } from '#l
 import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
 import { availabilityHeadline, maintenanceOf } from '#lib/status/summaries/availability.ts';
 import { consensusHeadline } from '#lib/status/summaries/consensus.ts';
-import { plainHeadline } from '#lib/status/summaries/headline.ts';
+import { withCritical } from '#lib/status/summaries/critical.ts';
+import { plainHeadline, summaryHeadline } from '#lib/status/summaries/headline.ts';
 import { nodeHeadline, nodesTitle } from '#lib/status/summaries/node.ts';
 import { servicesHeadline } from '#lib/status/summaries/services.ts';
 
@@ -21,10 +22,17 @@ import { readChart } from './chart.ts';
 import { rowOf } from './cluster-row.ts';
 import { readDashboard } from './dashboard/dashboard.ts';
 import { readFleet } from './fleet.ts';
-import { headlineDto, incidentsFor, readAllClusters, servicesFor, translatorOf } from './headline.ts';
+import {
+  criticalFor,
+  headlineDto,
+  incidentsFor,
+  readAllClusters,
+  servicesFor,
+  translatorOf,
+} from './headline.ts';
 import { embedProblem, frameOf } from './options.ts';
 import type { EmbedOptions } from './options.ts';
-import type { EmbedDto, EmbedOf, EmbedPanelName } from './schema.ts';
+import type { EmbedDto, EmbedOf, EmbedPanelName, HeadlineDto } from './schema.ts';
 import { live } from './services.ts';
 
 const MAX_NODES = 12;
@@ -74,13 +82,17 @@ const withStrips = (clusters: readonly ClusterRowDto[], lanes: Lanes): ClusterRo
 
 const clusterOf = async (options: EmbedOptions): Promise<ClusterId> => (await rowOf(options)).id;
 
-const healthyOfAll = (clusters: readonly ClusterRowDto[]): EmbedOf<'overview'>['kinds']['checks'] => ({
-  healthy: clusters.filter(({ verdict }) => verdict.level === 'healthy').length,
+const healthyOfAll = (
+  clusters: readonly ClusterRowDto[],
+  criticalIds: readonly string[],
+): EmbedOf<'overview'>['kinds']['checks'] => ({
+  healthy: clusters.filter(({ id, verdict }) => verdict.level === 'healthy' && !criticalIds.includes(id))
+    .length,
   total: clusters.length,
 });
 
 const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>> => {
-  const [{ at, clusters, kinds, headline }, { counts }] = await Promise.all([
+  const [{ at, clusters, kinds, headline, criticalIds }, { counts }] = await Promise.all([
     readAllClusters(options),
     readNodes({ ...readOptions(options), limit: 1 }),
   ]);
@@ -89,7 +101,11 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
     panel: 'overview',
     ...frameOf(options, at),
     headline,
-    kinds: { clusters: healthyOfAll(kinds.clusters), checks: healthyOfAll(kinds.checks) },
+    criticalIds,
+    kinds: {
+      clusters: healthyOfAll(kinds.clusters, criticalIds),
+      checks: healthyOfAll(kinds.checks, criticalIds),
+    },
     counts,
     clusters: withStrips(clusters, lanes),
   };
@@ -164,10 +180,26 @@ const readStatusPage = async (options: EmbedOptions): Promise<EmbedOf<'status'>>
   return { ...uptime, panel: 'status', incidents, counts };
 };
 
+const criticalHeadline = async (
+  { id, verdict }: Pick<ClusterRowDto, 'id' | 'verdict'>,
+  options: EmbedOptions,
+): Promise<{ headline?: HeadlineDto }> => {
+  const critical = await criticalFor(options, { cluster: id });
+  if (critical.count + critical.probes.length === 0) return {};
+  return {
+    headline: headlineDto(withCritical(summaryHeadline(verdict.level, verdict.summary), critical), options),
+  };
+};
+
 const readVerdict = async (options: EmbedOptions): Promise<EmbedOf<'cluster'>> => {
   const row = await rowOf(options);
   const [cluster] = withStrips([row], await lanesBefore(options, row.at, 'level', row.id));
-  return { panel: 'cluster', ...frameOf(options, row.at), cluster: cluster ?? row };
+  return {
+    panel: 'cluster',
+    ...frameOf(options, row.at),
+    ...(await criticalHeadline(row, options)),
+    cluster: cluster ?? row,
+  };
 };
 
 const readTopology = async (options: EmbedOptions): Promise<EmbedOf<'topology'>> => {
@@ -176,7 +208,13 @@ const readTopology = async (options: EmbedOptions): Promise<EmbedOf<'topology'>>
     readCluster(id, readOptions(options)),
     readNodes({ ...readOptions(options), cluster: id, sort: 'name', limit: Infinity }),
   ]);
-  return { panel: 'topology', ...frameOf(options, cluster.at), cluster, nodes };
+  return {
+    panel: 'topology',
+    ...frameOf(options, cluster.at),
+    ...(await criticalHeadline(cluster, options)),
+    cluster,
+    nodes,
+  };
 };
 
 /** The highest φ per bucket; null if a bucket has no measurement. A point at the end of a bucket belongs to it. */
@@ -236,9 +274,12 @@ const readSuspicion = async (options: EmbedOptions): Promise<EmbedOf<'suspicion'
   return {
     ...common,
     headline: headlineDto(
-      nodeHeadline(
-        node,
-        clusters.filter(({ id }) => (cluster ?? id) === id),
+      withCritical(
+        nodeHeadline(
+          node,
+          clusters.filter(({ id }) => (cluster ?? id) === id),
+        ),
+        await criticalFor(options, { node: node.id, cluster }),
       ),
       options,
     ),
@@ -257,7 +298,10 @@ const readLeader = async (options: EmbedOptions): Promise<EmbedOf<'leader'>> => 
   return {
     panel: 'leader',
     ...frameOf(options, cluster.at),
-    headline: headlineDto(consensusHeadline(cluster), options),
+    headline: headlineDto(
+      withCritical(consensusHeadline(cluster), await criticalFor(options, { cluster: id })),
+      options,
+    ),
     cluster,
     lanes,
     leaderChanges: events.filter((event) => !isVariant(event, 'first-seen')).length,
@@ -265,12 +309,16 @@ const readLeader = async (options: EmbedOptions): Promise<EmbedOf<'leader'>> => 
 };
 
 const readServices = async (options: EmbedOptions): Promise<EmbedOf<'services'>> => {
-  const [services, incidents] = await Promise.all([
+  const [services, incidents, critical] = await Promise.all([
     servicesFor(options, MAX_SERVICES),
     incidentsFor(options),
+    criticalFor(options, { service: '*' }),
   ]);
   const { at, counts, workloads, calls } = services;
-  const headline = headlineDto(servicesHeadline(services, incidents, translatorOf(options)), options);
+  const headline = headlineDto(
+    withCritical(servicesHeadline(services, incidents, translatorOf(options)), critical),
+    options,
+  );
   return { panel: 'services', ...frameOf(options, at), headline, counts, workloads, calls };
 };
 

@@ -104,7 +104,11 @@ const allClusters = {
     /** That of the worst cluster. */
     level: z.enum(LEVELS),
   }),
+  /** The clusters that are healthy, but have a critical alert or a failing probe. */
+  criticalIds: z.array(z.string()),
 };
+/** Only while a cluster has a critical alert or a failing probe that its verdict doesn't tell of. */
+const ownHeadline = headline.optional();
 const kinds = z.object({ clusters: healthyOfAll, checks: healthyOfAll });
 
 const periods = z.array(z.object({ from: instant, to: instant, value: z.string() }));
@@ -142,10 +146,11 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
   z.object({ panel: z.literal('status'), ...frame, headline, clusters: availability, ...publicIncidents }),
   z.object({ panel: z.literal('uptime'), ...frame, headline, clusters: availability }),
   z.object({ panel: z.literal('incidents'), ...frame, ...publicIncidents }),
-  z.object({ panel: z.literal('cluster'), ...frame, cluster: ClusterRowSchema }),
+  z.object({ panel: z.literal('cluster'), ...frame, headline: ownHeadline, cluster: ClusterRowSchema }),
   z.object({
     panel: z.literal('topology'),
     ...frame,
+    headline: ownHeadline,
     cluster: ClusterSchema,
     nodes: z.array(NodeRowSchema),
   }),

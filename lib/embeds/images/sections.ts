@@ -133,23 +133,37 @@ const clusterRow = ({ name, verdict, summary }: ClusterRowDto, at: string, t: Wr
 
 /** What broke, and what the cluster can still do. */
 const verdictOf = (
-  { name, verdict: { level, summary } }: Pick<ClusterRowDto, 'name' | 'verdict'>,
+  {
+    headline,
+    cluster: {
+      name,
+      verdict: { level, summary },
+    },
+  }: EmbedOf<'cluster' | 'topology'>,
   t: Writer,
 ): Section => ({
   title: name,
-  ...said({ mark: level, title: summary.title, cause: [...summary.impact, ...summary.cause], names: [] }, t),
+  ...said(
+    headline ?? {
+      mark: level,
+      title: summary.title,
+      cause: [...summary.impact, ...summary.cause],
+      names: [],
+    },
+    t,
+  ),
 });
 
-const topologySection = ({ cluster }: EmbedOf<'topology'>, t: Writer): Section => ({
-  ...verdictOf(cluster, t),
+const topologySection = (data: EmbedOf<'topology'>, t: Writer): Section => ({
+  ...verdictOf(data, t),
   rows: [
-    ...cluster.brokenLinks.map(({ from, to }): Row => ({
+    ...data.cluster.brokenLinks.map(({ from, to }): Row => ({
       tone: 'down',
       name: `${from} → ${to}`,
       middle: '',
       value: t('embed.image.broken-link'),
     })),
-    ...cluster.members
+    ...data.cluster.members
       .toSorted((a, b) => Number(a.state === 'up') - Number(b.state === 'up'))
       .map(({ node, role, ...each }) => ({
         tone: toneOf(shownState(each)),
@@ -249,10 +263,10 @@ const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Writer): Sec
     title: t(data.panel === 'fleet' ? 'embed.panel.fleet' : 'ui.overview'),
     ...said(data.headline, t),
     rows: data.rows.slice(0, MAX_ROWS).map((row) => ({
-      tone: toneOf(row.level),
+      tone: toneOf(data.criticalIds.includes(row.id) ? 'critical' : row.level),
       name: row.name,
       middle: 'cells' in row ? troubles(row.cells).join(', ') : levelBands(row.strip),
-      value: t(`ui.level.${row.level}`),
+      value: t(data.criticalIds.includes(row.id) ? 'alerts.critical' : `ui.level.${row.level}`),
     })),
     notes: moreOf(data.total - MAX_ROWS, t),
   };
@@ -293,7 +307,7 @@ const sectionsOf = (data: EmbedDto, t: Writer): Section[] => {
     case 'incidents':
       return [incidentsSection(data, t)];
     case 'cluster':
-      return [{ ...verdictOf(data.cluster, t), rows: [clusterRow(data.cluster, data.at, t)] }];
+      return [{ ...verdictOf(data, t), rows: [clusterRow(data.cluster, data.at, t)] }];
     case 'topology':
       return [topologySection(data, t)];
     case 'suspicion':

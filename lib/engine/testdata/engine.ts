@@ -628,6 +628,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     federate: async () => 'up 1\n',
   },
   infrastructure: {
+    failingProbes: async () => [],
     find: async () => [],
     read: async () => ({
       at: AT,

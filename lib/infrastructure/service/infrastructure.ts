@@ -2,6 +2,8 @@ import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { QueryRunner } from '#lib/query/service/query-runner.ts';
 
+import { failingProbesAt } from '../failing-probes.ts';
+import type { FailingProbes } from '../failing-probes.ts';
 import { callsOver, infrastructureAt, partOf } from '../infrastructure.ts';
 import type { Infrastructure, InfrastructurePart, Selected } from '../infrastructure.ts';
 import type { Samples } from '../sources.ts';
@@ -39,6 +41,9 @@ export const createInfrastructure = (samples: Samples, runner: QueryRunner, cloc
   };
 
   return {
+    /** @param at null: now */
+    failingProbes: (at: Ms | null): Promise<FailingProbes[]> =>
+      runner.run(BOUNDS, (memory) => failingProbesAt(samples, at ?? clock.wall(), memory)),
     /** The workloads whose id contains all words. */
     find: async (at: Ms | null, words: string, limit: number): Promise<Workload[]> => {
       const { workloads } = await (at === null ? readNow() : readAt(at));

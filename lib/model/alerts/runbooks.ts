@@ -62,4 +62,5 @@ export const RUNBOOKS = [
   'SiteSilent',
   'SiteDuplicated',
   'MemberClockSkewed',
+  'ProbeFailing',
 ] as const;

@@ -57,3 +57,20 @@ test('the alerts of another incident, and those that are over, have rows of thei
     ],
   );
 });
+
+test('a critical alert comes before the suppressed warning of an incident', () => {
+  const [one, other] = alertLanes(
+    [lane('a1', [50, 100, 'firing']), lane('b1', [50, 100, 'firing'])],
+    END,
+    [],
+  );
+  assert.ok(one && other);
+  const rows = alertRows(
+    [{ ...one, state: 'suppressed', severity: 'warning', incident: '1' }, other],
+    nodeOf,
+  );
+  assert.deepEqual(
+    rows.map(({ severity }) => severity),
+    ['critical', 'warning'],
+  );
+});

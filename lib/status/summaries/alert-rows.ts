@@ -148,11 +148,16 @@ export const alertRow = (equal: Equal<AlertLane>, nodeOf: NodeOf): AlertRow => {
   };
 };
 
-/** Folds the alerts of each incident, as the table of alerts does. */
+/** Whether an alert comes first in every list. */
+export const firesCritical = ({ state, severity }: Pick<AlertDto, 'state' | 'severity'>): boolean =>
+  state === 'firing' && severity === 'critical';
+
+/** Folds the alerts of each incident, as the table of alerts does. A small panel has room only for the first rows. */
 export const alertRows = (lanes: readonly AlertLane[], nodeOf: NodeOf): AlertRow[] =>
   [...Map.groupBy(lanes, ({ incident }) => incident)]
     .sort(([a], [b]) => Number(a === null) - Number(b === null))
-    .flatMap(([, own]) => folded(own).map((equal) => alertRow(equal, nodeOf)));
+    .flatMap(([, own]) => folded(own).map((equal) => alertRow(equal, nodeOf)))
+    .sort((a, b) => Number(firesCritical(b)) - Number(firesCritical(a)));
 
 /** The same in few words: the place, or the first name. `suffix` counts the others, and must not be shortened. */
 export const shortWhere = (

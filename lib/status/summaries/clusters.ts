@@ -4,18 +4,22 @@ import { message } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 import { verdictRank } from '#lib/model/clusters/shown.ts';
 import { isFleet } from '#lib/model/clusters/size.ts';
+import type { CriticalDto } from '#lib/status/critical-schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
 
+import { isCritical } from './critical.ts';
+
 const hasPeers = ({ quorum }: ClusterRowDto): boolean => (quorum?.voters ?? 0) > 1;
 
-/** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with several voters. */
-export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] =>
+/** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with something critical, then those with several voters. */
+export const worstFirst = (clusters: readonly ClusterRowDto[], critical?: CriticalDto): ClusterRowDto[] =>
   clusters.toSorted(
     (a, b) =>
       verdictRank(a.verdict) - verdictRank(b.verdict) ||
       Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
+      Number(isCritical(b, critical)) - Number(isCritical(a, critical)) ||
       Number(!hasPeers(a)) - Number(!hasPeers(b)) ||
       Number(a.quorum === null) - Number(b.quorum === null) ||
       compareNaturally(a.title ?? a.name, b.title ?? b.name),

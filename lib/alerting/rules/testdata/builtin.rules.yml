@@ -456,3 +456,11 @@ groups:
         annotations:
           summary: The clock of {{ $labels.node }} is wrong.
           description: It differs from most others by about {{ printf "%.0f" $value }} s. Check the time synchronization of its machine.
+      - alert: ProbeFailing
+        expr: probe_success == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The probe of {{ $labels.instance }} is failing.
+          description: The blackbox exporter of job {{ $labels.job }} has reported a failure for 1 minute.

@@ -36,9 +36,9 @@ test('status fails on a partial outage only if it is asked to', { skip }, async 
   }
   const addresses = masters.map(({ address }) => address);
   execFileSync('redis-cli', ['--cluster', 'create', ...addresses, '--cluster-yes']);
-  const members = addresses.map((address) => ({ address }));
+
   const product = await startProduct({
-    config: JSON.stringify({ clusters: [{ name: 'cache', system: 'redis-cluster', members }] }),
+    config: JSON.stringify({ clusters: [{ name: 'cache', system: 'redis-cluster', seeds: addresses }] }),
   });
   running.defer(async () => void (await product.stop()));
   const exitCodesAt = async (effect: string) => {
@@ -55,7 +55,8 @@ test('status fails on a partial outage only if it is asked to', { skip }, async 
     );
   };
 
-  assert.deepEqual(await exitCodesAt('none'), [0, 0]);
+  // Without replicas, the next failure would stop some writes.
+  assert.deepEqual(await exitCodesAt('endangers'), [0, 0]);
   masters[2]?.program.signal('SIGKILL');
   assert.deepEqual(await exitCodesAt('stops-some-writes'), [0, 3]);
   masters[1]?.program.signal('SIGKILL');

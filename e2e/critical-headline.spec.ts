@@ -6,7 +6,6 @@ import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
 import { startProduct } from '#bench/harness/product.ts';
-import type { Product } from '#bench/harness/product.ts';
 import { isMissing, startServer } from '#bench/harness/program.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';

@@ -143,7 +143,7 @@ export const isPodOf = ({ address, labels }: MonitoredAddress): ((pod: Pod) => b
 };
 
 /** The machines that a node runs on, and the pods there. */
-export const partOfNode = (
+const partOfNode = (
   { hosts, pods }: Pick<Infrastructure, 'hosts' | 'pods'>,
   { address, labels }: MonitoredAddress,
 ): Pick<Infrastructure, 'hosts' | 'pods'> => {

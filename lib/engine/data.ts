@@ -380,7 +380,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         remotes.run(signal),
         watch.run(signal),
         mesh.run(signal),
-        runHostSeries(samples, scheduler, clock, events.projection, signal),
+        runHostSeries(samples, nodeAppender(samples), scheduler, clock, events.projection, signal),
         followRules(alerting, storage, signal),
         compareFiles(alerting, storage, around, signal),
         runSelfAlerts(own, signal),

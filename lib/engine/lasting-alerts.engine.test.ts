@@ -162,7 +162,7 @@ test('after the clock was set back, alerts go on and new faults have theirs at o
   for (const ms of [3000, MINUTE, 2 * HOUR])
     await play([
       ...BOTH,
-      { what: 'step', ms, isBack: true, seconds: 2 },
+      { what: 'step', ms, isBack: true, seconds: 1 },
       { what: 'isDead', pod: 1, seconds: 1 },
       { what: 'isFailing', pod: 1 },
     ]);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { after, test } from 'node:test';
+import { after, mock, test } from 'node:test';
 
 import { engine as idle, listOf } from '#lib/engine/testdata/engine.ts';
 import { setEngine } from '#lib/engine/handle.ts';
@@ -19,6 +19,8 @@ after(() => setEngine(idle));
 
 const { at: AT } = await idle.detection.changesSince(0);
 const MINUTE = 60_000;
+// Times of another day would have their date.
+mock.timers.enable({ apis: ['Date'], now: AT });
 
 const status = (id: string, changes: Partial<AlertStatus> = {}): AlertStatus => ({
   id,

@@ -24,6 +24,7 @@ export const createInheritance = (startedAt: Ms, rules: () => Iterable<Rule>, is
     get since(): Ms {
       return since;
     },
+    isReplica,
     isInherited,
     isUnconfirmed,
     // After that time, a single instance behaves as Prometheus does. An alert that is only kept was seen to end.

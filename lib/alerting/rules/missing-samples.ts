@@ -18,6 +18,8 @@ import type { Alert, Rule } from './rule.ts';
 export interface Inheritance {
   /** When that was. */
   readonly since: Ms;
+  /** Whether the samples before may be others than those that the alerts came from. */
+  readonly isReplica: boolean;
   /** Whether missing samples may be our own fault, so that they don't end an alert. */
   readonly isInDoubt: (alert: Alert, at: Ms) => boolean;
   /** Whether an alert was active then. */
@@ -192,6 +194,7 @@ export class SampleCheck {
     }
     // A sample from before the takeover may be older than the alert.
     if (
+      this.#inheritance.isReplica &&
       isUnconfirmed(alert) &&
       !isSettled &&
       (yield* this.#written(selector, Math.min(at - since, LOOKBACK_MS), at, labels)).length === 0

@@ -1,5 +1,6 @@
 import type { Projection } from '#lib/events/projection.ts';
 import type { Samples } from '#lib/metrics/service/samples.ts';
+import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
 
@@ -8,7 +9,8 @@ import { keepWriting } from './keep-writing.ts';
 
 /** Writes which node runs on which host, so that rules can follow the members of a cluster. */
 export const runHostSeries = (
-  samples: Pick<Samples, 'selection' | 'appender'>,
+  samples: Pick<Samples, 'selection'>,
+  appender: Appender,
   scheduler: Scheduler,
   clock: Clock,
   projection: () => Projection,
@@ -20,7 +22,7 @@ export const runHostSeries = (
       maxPauseMs: 30_000,
       read: (at) => scheduler.run('rules', nodeHostSamples(samples.selection, projection().nodes, at)),
     },
-    samples.appender(),
+    appender,
     clock,
     signal,
   );

@@ -13,6 +13,8 @@ import { sourcesAt } from '../sources.ts';
 import { readPods, readWorkloads } from '../workloads.ts';
 import { keepWriting } from './keep-writing.ts';
 
+/** A built-in rule reads the errors, so they have room in a full store. */
+const ALERT_SERIES = 5000;
 const MAX_PAUSE_MS = { errors: 30_000, latency: 180_000 } as const;
 const LOOKBACK_MS: Ms = 300_000;
 
@@ -56,7 +58,7 @@ export const createServiceWatch = (
         maxPauseMs: MAX_PAUSE_MS[part],
         read: (at) => scheduler.run(part === 'errors' ? 'rules' : 'query', read(part, at)),
       },
-      samples.appender(),
+      samples.appender(part === 'errors' ? ALERT_SERIES : 0),
       clock,
       signal,
     );

@@ -76,8 +76,8 @@ test('one rule warns, becomes critical and recovers, and each message has its va
   assert.deepEqual(sent('disk'), [
     'firing warning Fullest disk on house: 81.2%, above 80%.',
     'firing critical Fullest disk on house: 95%, above 90%.',
-    'resolved critical Fullest disk on house: 87%, not yet back down to 85%.',
-    'resolved warning Fullest disk on house: 78%, not yet back down to 75%.',
+    'resolved critical Fullest disk on house. The value is now 78%.',
+    'resolved warning Fullest disk on house. The value is now 75%.',
   ]);
 });
 

@@ -30,6 +30,7 @@ import type {
   NodeStatus,
   Projection,
 } from './projection.ts';
+import { lastAliveOf, MAX_BACK_MS, setBack } from './set-back.ts';
 
 const incarnation = z.object({ id: z.string().nullable(), startedAt: z.number().nullable() });
 /** The fields of an event's detail that change the projection. All others are only displayed. */
@@ -184,6 +185,18 @@ const changeMonitor = (projection: LiveProjection, kind: NewEvent['kind'], chang
   return projection.monitor !== monitor;
 };
 
+/** After a start with an earlier time, states have lasted as long as they had before it. */
+const followClock = ({ nodes, clusters, alerts, incidents }: LiveProjection, start: NewEvent): void => {
+  const backMs = start.kind === 'monitor.started' ? lastAliveOf(start) - start.at : 0;
+  if (backMs <= 0 || backMs > MAX_BACK_MS) return;
+  const moveAll = <Key, Status>(all: Map<Key, Status>): void =>
+    all.forEach((status, id) => all.set(id, setBack(status, start.at, backMs)));
+  moveAll(nodes);
+  moveAll(clusters);
+  moveAll(alerts);
+  moveAll(incidents);
+};
+
 const BACK: readonly NewEvent['kind'][] = ['node.up', 'node.recovering', 'node.cleared', 'node.restarted'];
 
 /** A diagnosis may be wrong once one of its nodes is heard from again, so it is dropped until the next one. */
@@ -306,6 +319,7 @@ export const apply = (projection: LiveProjection, event: NewEvent): boolean => {
   let changed = changeNodes(projection, event, change);
   changed = changeCluster(projection, event, change) || changed;
   outdateDiagnoses(projection, event);
+  followClock(projection, event);
   changed = changeIncidents(projection, event, change) || changed;
   changed = changeAlerts(projection, event, change) || changed;
   return changeMonitor(projection, event.kind, change) || changed;

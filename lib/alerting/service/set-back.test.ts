@@ -58,3 +58,16 @@ test('after the clock was set back, repeats and escalations don’t wait for the
   await right.alerting.replica.idle();
   assert.deepEqual(heard(), ['all', 'all', 'boss']);
 });
+
+test('after the clock was set back, a watchdog doesn’t wait longer for its next ping', async (t) => {
+  const [folder, config] = [
+    freshFolder(),
+    configOf('watchdogs: [{ name: job, period: 10m, token: 0123456789abcdef0123 }]'),
+  ];
+  const wrong = await start(folder, config, AHEAD);
+  await eventually('its record', async () => (await wrong.reader.pings()).length > 0);
+  await wrong.stop();
+  const right = await start(folder, config, START, -2 * HOUR);
+  t.after(right.stop);
+  assert.equal(right.alerting.watchdogs.list()[0]?.record.dueAt, START + 10 * MINUTE);
+});

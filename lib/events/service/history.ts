@@ -17,9 +17,9 @@ import { createMovingReader } from '#lib/storage/state/moving-reader.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 import type { StorePeer, StoreReaderPeer } from '#lib/storage/store-peer.ts';
 
+import { eventsInOrder } from './events-in-order.ts';
 import { createRecentLanes } from './recent-lanes.ts';
 import type { ReadLanes } from './recent-lanes.ts';
-import { eventsInOrder } from './set-back.ts';
 
 /** Reads of the past: the event log, and the projection at any point in time. */
 export interface HistoryReads extends StateReader {

@@ -179,6 +179,7 @@ const historyOf = async (
   engine: IncidentServices,
   incident: Shown,
   { at, clusters }: State,
+  isPast: boolean,
 ): Promise<{ readonly events: readonly Event[]; readonly isCut: boolean }> => {
   const until = Math.min(at, (incident.endedAt ?? at) + AROUND_MS);
   const mustAgree = (id: ClusterId): boolean => (clusters.get(id)?.status.quorum ?? null) !== null;
@@ -191,7 +192,7 @@ const historyOf = async (
   // Notes are read even if there are too many other events.
   const others = await eventsIn(engine, {
     from: during.isCut ? incident.since : until + 1,
-    to: at,
+    to: isPast ? at : null, // the clock may have been set back since a note
     kinds: ['annotation', 'incident.owned', 'incident.closed'],
     order: 'oldest',
   });
@@ -325,7 +326,7 @@ export const readIncident = async (
   const engine = live();
   const { incident, around } = await findIncident(id, at);
   const [{ events, isCut }, alerts] = await Promise.all([
-    historyOf(engine, incident, around),
+    historyOf(engine, incident, around, at !== null),
     alertsOf(incident, at, lang),
   ]);
   const response = await responseTo(engine, incident, alerts, incident.closedAt ?? around.at);

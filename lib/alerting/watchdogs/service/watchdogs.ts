@@ -211,11 +211,12 @@ export const createWatchdogs = (options: WatchdogsOptions) => {
         if (other?.last != null && other.last.at > (entry.record.last?.at ?? 0)) update(entry, other);
       }
     },
-    /** @param downMs how long Quorate didn't run */
+    /** @param downMs how long Quorate didn't run; negative: the clock was set back */
     restore: async (reader: Pick<StateReader, 'pings'>, downMs: Ms): Promise<void> => {
       const stoppedAt = clock.wall() - downMs;
       follow(await reader.pings());
       const now = clock.wall();
+      if (downMs < 0) for (const each of entries) update(each, afterSetBack(each.watchdog, each.record, now));
       listenedUntil = Math.min(stoppedAt, now) - OUTAGE_MS;
       writeSeries(judged(now), now);
     },

@@ -1,21 +1,17 @@
 import type { Event } from '#lib/model/event.ts';
-import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
+
+import { lastAliveOf, MAX_BACK_MS } from '../set-back.ts';
 
 /**
  * Events from before the clock was set back have later times than those that follow them. States and lanes need the order
  * in which they happened, so there they count as having happened just before the start with the new time.
  */
 
-/** A start that went back further had a wrong clock itself, unless those events are still in the future. */
-const MAX_BACK_MS: Ms = 4 * DAY_MS;
 const PAGE = 1000;
 
 type Log = Pick<StateReader, 'eventsUntil' | 'readEvents'>;
-
-const lastAliveOf = ({ at, detail }: Event): Ms =>
-  typeof detail.lastAliveAt === 'number' ? detail.lastAliveAt : at;
 
 /** `eventsUntil` of a log, with the events that happened until then but have a later time. */
 export const eventsInOrder =
@@ -28,6 +24,7 @@ export const eventsInOrder =
     if (starts.length === 0) return events;
     const byId = new Map(events.map((event) => [event.id, event]));
     for (const start of starts) {
+      // Events that are still in the future were wrong, however far back the start went.
       const until = lastAliveOf(start) > now() ? null : start.at + MAX_BACK_MS;
       const ahead = { ...subject, kinds, from: start.at + 1, to: until };
       for (let cursor: string | null = start.id; cursor !== null && Number(cursor) > Number(id);) {

@@ -10,7 +10,7 @@ import { DAY_MS } from '#lib/model/time.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
-import { eventsInOrder } from './set-back.ts';
+import { eventsInOrder } from './events-in-order.ts';
 
 const NOW = 1000 * DAY_MS;
 

@@ -33,7 +33,7 @@ type Fault = keyof typeof FAULTS;
 const action = fc.record({
   what: fc.constantFrom(
     ...(['isDead', 'isDead', 'isDead', 'isFailing', 'isFailing', 'step', 'step', 'step'] as const),
-    ...(['restart', 'freeze', 'replace', 'fill', 'rename', 'threshold', 'acknowledge'] as const),
+    ...(['restart', 'freeze', 'replace', 'join', 'fill', 'rename', 'threshold', 'acknowledge'] as const),
   ),
   pod: fc.nat(2),
   ms: fc.constantFrom(3000, 20_000, MINUTE, 10 * MINUTE, 8 * HOUR),
@@ -74,8 +74,11 @@ const play = async (actions: readonly Partial<Action>[]): Promise<void> => {
       if (!fault) continue;
       const name = labels.node ?? labels.instance ?? '';
       const key = `${fault} ${name}`;
-      if (status === 'firing') told.add(key);
-      else {
+      if (status === 'firing') {
+        const isRecent = pods.get(name)?.[fault] === true || (ages.get(key) ?? Infinity) < RESOLVE_MS;
+        assert.ok(isRecent || told.has(key), `${key} is a false alarm`);
+        told.add(key);
+      } else {
         told.delete(key);
         assert.ok(annotations.resolved_reason, `the end of ${key} has no reason`);
         assert.ok(
@@ -111,7 +114,7 @@ const play = async (actions: readonly Partial<Action>[]): Promise<void> => {
       ...actions,
       { seconds: 65 },
     ] as Partial<Action>[]) {
-      const [name, state] = [...pods][pod] ?? assert.fail();
+      const [name, state] = [...pods].at(-1 - pod) ?? assert.fail();
       const changed = (fault: Fault): void => {
         ages.set(`${fault} ${name}`, 0);
         acknowledged.delete(`${fault} ${name}`);
@@ -124,6 +127,9 @@ const play = async (actions: readonly Partial<Action>[]): Promise<void> => {
         pods.set(...newPod());
         changed('isDead');
         changed('isFailing');
+        await quorate.reload();
+      } else if (what === 'join') {
+        pods.set(...newPod());
         await quorate.reload();
       } else if (what === 'rename' || what === 'threshold') {
         draft =
@@ -168,16 +174,21 @@ test('after the clock was set back, alerts go on and new faults have theirs at o
     ]);
 });
 
+test('a step back into a fault that is over raises no alarm', async () => {
+  await play([
+    ...BOTH,
+    { what: 'isDead', seconds: 1 },
+    { what: 'isFailing', seconds: 65 },
+    { what: 'step', ms: 90_000, isBack: true },
+  ]);
+});
+
 test('alerts and acknowledgements outlast a step forward, a stop and a freeze', async () => {
   await play([...BOTH, ...(['step', 'restart', 'freeze'] as const).map((what) => ({ what, ms: 8 * HOUR }))]);
 });
 
 test('a pod that joins when there is no room for series has its alert', async () => {
-  await play([
-    { what: 'fill', seconds: 1 },
-    { what: 'replace', seconds: 7 },
-    { what: 'isDead', pod: 2 },
-  ]);
+  await play([{ what: 'fill', seconds: 1 }, { what: 'join', seconds: 7 }, { what: 'isDead' }]);
 });
 
 test('the alert of a pod that is removed ends', async () => {

@@ -114,6 +114,10 @@ test('starts with a wrong year delete nothing, even in the folder of an earlier 
 test('neither does a jump while it runs', async () => {
   shiftClock(20 * YEAR);
   await eventually('the notice is shown', hasNotice);
+  await eventually('the threads run with the new time', () =>
+    product.output().includes('system clock was set'),
+  );
+  await awaitWarning();
   assert.deepEqual(await kept(), ALL);
 });
 

@@ -1,4 +1,3 @@
-import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { StateReader } from '#lib/storage/state/state-store.ts';
 

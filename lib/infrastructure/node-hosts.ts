@@ -1,5 +1,5 @@
 import type { NodeStatus } from '#lib/events/projection.ts';
-import { hostNamed } from '#lib/model/clusters/place.ts';
+import { hostNamed, isLoopback } from '#lib/model/clusters/place.ts';
 import { NODE_HOST_METRIC } from '#lib/model/rules/host-queries.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -31,9 +31,17 @@ export const exporterFinder = (
     ...sorted.map(({ instance, name }) => [name, instance] as const),
     ...sorted.map(({ instance }) => [hostNamed(instance), instance] as const),
   ]);
+  const localNames = new Set(
+    hosts.flatMap(({ instance, name }) => (isLoopback(hostNamed(instance)) ? name : [])),
+  );
+  /** If loopback leads to several machines, as through tunnels, it says nothing about a node that names its own. */
+  const addressOf = ({ id, address = id, labels }: NamedNode): string | undefined =>
+    labels.host !== undefined && localNames.size > 1 && isLoopback(hostNamed(address))
+      ? undefined
+      : hostNamed(address);
   return (node) =>
     instancesOf(node).find((name) => instances.has(name)) ??
-    [node.labels.host, hostNamed(node.address ?? node.id), node.labels.node]
+    [node.labels.host, addressOf(node), node.labels.node]
       .map((place) => byPlace.get(place))
       .find((instance) => instance !== undefined);
 };

@@ -1,9 +1,10 @@
 import type { GroupNumbers } from '#lib/consensus/group.ts';
 import type { ClusterStatus, MonitorStatus, NodeStatus } from '#lib/events/projection.ts';
 import type { ClusterId, Membership, NodeId, ProbeOutcome, Role } from '#lib/model/clusters/node.ts';
-import type { Text } from '#lib/model/text.ts';
+import type { SilenceLimits } from '#lib/model/clusters/silence-limits.ts';
 import type { Hold } from '#lib/model/targets/hold.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { SilenceLimit } from './nodes/silence-limit.ts';
@@ -30,6 +31,8 @@ export const SILENCE_STANDS_OUT_PHI = 1;
 export interface LiveNode extends JudgedNode {
   /** When the node was last heard, if its silence is long enough to be shown (φ ≥ 1); null otherwise. */
   readonly silentSince: Ms | null;
+  /** Only while it is suspect: those of calm nodes change with each heartbeat. Absent for the past. */
+  readonly silenceLimits?: SilenceLimits | undefined;
 }
 
 export interface LiveCluster extends GroupNumbers {
@@ -97,6 +100,8 @@ export interface NodeDetail {
   readonly timeToSuspectMs: number | null;
   readonly timeToDownMs: number | null;
   readonly downBy: SilenceLimit['by'];
+  /** Absent for the past, and if an observer judges it. */
+  readonly limits?: SilenceLimits | undefined;
   readonly maxSilenceMs: number;
   readonly detector: string;
   readonly explain: Text;

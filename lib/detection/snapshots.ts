@@ -76,7 +76,11 @@ export const changesSince = (
       const node = entry === undefined ? null : judgedNodeOf(entry, projection, at);
       return entry === undefined || node === null
         ? []
-        : { ...node, silentSince: silentSince(entry, at, now.wall) };
+        : {
+            ...node,
+            silentSince: silentSince(entry, at, now.wall),
+            ...(node.status.state === 'suspect' && { silenceLimits: entry.runtime.silenceLimits() }),
+          };
     }),
     removedNodes: idsOf(removed, 'n:'),
     clusters: idsOf(changed, 'c:').flatMap((id) => {

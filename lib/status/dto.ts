@@ -60,6 +60,7 @@ export const nodeRowDto = (node: LiveNode, at: Ms): NodeRowDto => ({
   phi: node.phi,
   downLimit: node.downLimit,
   silentSince: isoOrNull(node.silentSince),
+  ...(node.silenceLimits && { silenceLimits: node.silenceLimits }),
   ...(node.status.failure === undefined
     ? {}
     : { failure: { ...node.status.failure, error: visible(node.status.failure.error) } }),
@@ -348,6 +349,7 @@ export const nodeDto = (
       timeToSuspectMs: detail.timeToSuspectMs,
       timeToDownMs: detail.timeToDownMs,
       downBy: detail.downBy,
+      ...(detail.limits && { limits: detail.limits }),
       maxSilenceMs: detail.maxSilenceMs,
       detector: detail.detector,
       explain: textDto(detail.explain, lang),
@@ -355,7 +357,14 @@ export const nodeDto = (
     },
     observers: detail.observers?.slice() ?? [{ monitor, phi: detail.phi, silentMs: detail.silentMs }],
     incarnation: { id: node.status.incarnation.id, startedAt: isoOrNull(node.status.incarnation.startedAt) },
-    lastProbe: last === undefined ? null : { ...probeDto(last), error: visibleOrNull(last.error) },
+    lastProbe:
+      last === undefined
+        ? null
+        : {
+            ...probeDto(last),
+            error: visibleOrNull(last.error),
+            ...(last.accepted !== undefined && { accepted: last.accepted }),
+          },
     recent: detail.recent.map(probeDto),
     phiHistory: detail.phiHistory.map((point) => ({ at: iso(point.at), phi: point.phi })),
     detector: {

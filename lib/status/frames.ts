@@ -56,7 +56,7 @@ const band = (node: LiveNode): number =>
 interface SentNode {
   /** The node as last compared. A node that changes becomes a new object. */
   readonly node: LiveNode;
-  /** State, flags and band. */
+  /** State, flags, band and limit of silence. */
   readonly key: string;
   /** Name, labels and memberships. If they change, the full row is sent. Empty: it is due anyway. */
   readonly shape: string;
@@ -67,7 +67,7 @@ interface SentNode {
 
 const sentNode = (node: LiveNode, at: Ms): SentNode => ({
   node,
-  key: `${node.status.state}|${flagBits(node)}|${band(node)}`,
+  key: `${node.status.state}|${flagBits(node)}|${band(node)}|${node.silenceLimits?.downMs}`,
   shape: JSON.stringify([
     node.status.name,
     node.status.labels,
@@ -144,6 +144,7 @@ export const createFrames = (
   const changedNodes = ({ at, nodes }: State, precise: boolean): StreamDelta => {
     const compact: NonNullable<StreamDelta['n']> = [];
     const whole: NonNullable<StreamDelta['nodes']> = [];
+    const silenceLimits: NonNullable<StreamDelta['silenceLimits']> = [];
     for (const [id, node] of nodes) {
       const before = sentNodes.get(id);
       if ((before?.node === node && before.shape !== '') || !inScope(id)) continue;
@@ -152,9 +153,11 @@ export const createFrames = (
       else if (
         before.key !== next.key ||
         (before.phi !== next.phi && (precise || at - before.at >= SUSPICION_MS))
-      )
+      ) {
         compact.push(compactNode(node, next));
-      else {
+        if (node.silenceLimits && node.silenceLimits.downMs !== before.node.silenceLimits?.downMs)
+          silenceLimits.push([id, node.silenceLimits]);
+      } else {
         // If φ changed less than a second after it was last sent, the next call compares the node again.
         if (before.phi === next.phi) sentNodes.set(id, { ...before, node });
         continue;
@@ -166,6 +169,7 @@ export const createFrames = (
     return {
       at: iso(at),
       ...(compact.length > 0 ? { n: compact } : {}),
+      ...(silenceLimits.length > 0 ? { silenceLimits } : {}),
       ...(whole.length > 0 ? { nodes: whole } : {}),
       ...(removed.length > 0 ? { removed } : {}),
     };

@@ -135,6 +135,7 @@ test('a node shows its suspicion, its last probe and which members hear it', asy
 const MEASURED = new Set([
   ...['phi', 'downLimit', 'silentSince', 'mostSuspect', 'suspicion', 'phiHistory', 'observers', 'lastProbe'],
   ...[
+    'silenceLimits',
     'recent',
     'detector',
     'heardBy',

@@ -6,8 +6,8 @@ import { formerly } from '#lib/http/former-fields.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
-import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
+import { NodeConditionSchema } from '#lib/model/clusters/node-condition.ts';
 import {
   LEVELS,
   MEMBERSHIPS,
@@ -17,8 +17,9 @@ import {
   PROTOCOLS,
   ROLES,
 } from '#lib/model/clusters/node.ts';
-import { HoldSchema } from '#lib/model/targets/hold.ts';
 import { GROUP_STATES, GROUP_UNITS } from '#lib/model/clusters/replication-group.ts';
+import { SilenceLimitsSchema } from '#lib/model/clusters/silence-limits.ts';
+import { HoldSchema } from '#lib/model/targets/hold.ts';
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 import { NamingSchema } from '#lib/titles/api/schema.ts';
 
@@ -386,6 +387,8 @@ export const NodeRowSchema = z.object({
   downLimit: z.number().nullable(),
   /** The last heartbeat, while the node's silence stands out (φ ≥ 1). Otherwise, or if it is unknown, null. */
   silentSince: instant.nullable(),
+  /** Present while it is suspect, if they are known. */
+  silenceLimits: SilenceLimitsSchema.optional(),
   /** Why its checks fail, if more is known than that it fell silent. */
   failure: z.object({ kind: z.enum(CHECK_FAILURE_KINDS), error: z.string() }).optional(),
   /** Why it is degraded or unstable, worst first. */
@@ -409,7 +412,9 @@ export const NodeSchema = NodeRowSchema.extend({
     silentMs: z.number().nullable(),
     timeToSuspectMs: z.number().nullable(),
     timeToDownMs: z.number().nullable(),
-    downBy: z.enum(['phi', 'max-silence', 'confirmation', 'minimum']),
+    downBy: SilenceLimitsSchema.shape.downBy,
+    /** Absent for past times, and if an observer judges the node. */
+    limits: SilenceLimitsSchema.optional(),
     maxSilenceMs: z.number(),
     detector: z.string(),
     explain: TextSchema,
@@ -426,7 +431,13 @@ export const NodeSchema = NodeRowSchema.extend({
     }),
   ),
   incarnation: z.object({ id: z.string().nullable(), startedAt: instant.nullable() }),
-  lastProbe: probe.extend({ error: z.string().nullable() }).nullable(),
+  lastProbe: probe
+    .extend({
+      error: z.string().nullable(),
+      /** Whether the host accepted the connection of a probe that got no response. Absent: unknown. */
+      accepted: z.boolean().optional(),
+    })
+    .nullable(),
   recent: z.array(probe),
   /** φ of the last five minutes at full rate. For past times, from the stored series. */
   phiHistory: z.array(z.object({ at: instant, phi: z.number().nullable() })),
@@ -533,6 +544,8 @@ export const StreamDeltaSchema = z.object({
   n: z
     .array(z.tuple([z.string(), z.number(), z.number().nullable(), z.number(), z.number().optional()]))
     .optional(),
+  /** By node, for those in `n` whose limits are new. They hold while the node is suspect. */
+  silenceLimits: z.array(z.tuple([z.string(), SilenceLimitsSchema])).optional(),
   /** Full rows of nodes that are new or whose name, labels or memberships changed. */
   nodes: z.array(NodeRowSchema).optional(),
   removed: z.array(z.string()).optional(),

@@ -34,6 +34,10 @@ test('a node that stays silent is down when its countdown ends, and hardly earli
       }
       const leftMs = runtime.timeToDownMs(at) ?? assert.fail('no countdown');
       assert.equal(Math.round(runtime.timeToDownMs(at + 100) ?? 0), Math.round(leftMs - 100));
+      const { downMs, downPhi } = runtime.silenceLimits() ?? assert.fail('no limits');
+      assert.equal(downMs, Math.round(leftMs));
+      const phi = runtime.phi(at + 1.0001 * leftMs) ?? 0;
+      assert.ok(phi >= downPhi && (runtime.phi(at + 0.93 * leftMs) ?? 0) < downPhi + 0.1, 'φ meets its line');
       assert.notEqual(runtime.evaluate(at + 0.93 * leftMs, false, false).state, 'down');
       assert.equal(runtime.evaluate(at + 1.0001 * leftMs, false, false).state, 'down');
       assert.equal(runtime.timeToDownMs(at + 1.0001 * leftMs), null);

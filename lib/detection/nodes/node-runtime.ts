@@ -1,27 +1,28 @@
-import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
-import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { message } from '#lib/messages/message.ts';
+import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
+import type { SilenceLimits } from '#lib/model/clusters/silence-limits.ts';
+import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { Conditions } from '../conditions/conditions.ts';
+import type { NodeDetail, ProbeRecord } from '../live.ts';
 import type { DetectionConfig } from '../monitor-config.ts';
-import { createCrashEvidence } from './crash-evidence.ts';
+import type { NodePlan } from '../plan.ts';
 import type { Detector } from '../suspicion/detector.ts';
+import type { Pool } from '../suspicion/pools.ts';
+import { createSuspicion } from '../suspicion/suspicion.ts';
+import type { Suspicion } from '../suspicion/suspicion.ts';
+import type { Sighting } from '../witnesses.ts';
+import { createCrashEvidence } from './crash-evidence.ts';
 import { confirmationOf, withFailedCheck } from './failed-checks.ts';
 import type { FailedChecks, Sign } from './failed-checks.ts';
-import type { Pool } from '../suspicion/pools.ts';
-import type { NodeDetail, ProbeRecord } from '../live.ts';
-import type { NodePlan } from '../plan.ts';
 import { shiftedChecks } from './observation.ts';
 import type { Observation } from './observation.ts';
 import { ProbeLog } from './probe-log.ts';
 import { silenceLimit } from './silence-limit.ts';
 import type { SilenceLimit } from './silence-limit.ts';
-import { createSuspicion } from '../suspicion/suspicion.ts';
-import type { Suspicion } from '../suspicion/suspicion.ts';
-import type { Sighting } from '../witnesses.ts';
 import type { Trace } from './trace.ts';
 import { createVerdict } from './verdict.ts';
 import type { Decision, Verdict } from './verdict.ts';
@@ -349,7 +350,21 @@ export class NodeRuntime {
 
   /** After how much silence it would be down if its process froze. */
   frozenDownAfterMs(): Ms {
-    return this.#downAfter(this.plan.liveness === null ? 'none' : 'silent').silenceMs;
+    return this.#frozenLimit().silenceMs;
+  }
+
+  /** The limits that a lasting silence will meet; undefined: an observer judges it, by its own. */
+  silenceLimits(): SilenceLimits | undefined {
+    if (this.plan.via !== undefined) return undefined;
+    const { silenceMs, by } =
+      confirmationOf(this.#failed) === 'none' ? this.#frozenLimit() : this.#downAfter();
+    return {
+      usualMs: Math.round(this.#detector.expectedMs()),
+      suspectMs: Math.round(Math.min(this.suspectAfterMs(), silenceMs)),
+      downMs: Math.round(silenceMs),
+      downPhi: Math.floor(10 * Math.min(CRASHED_PHI, this.#detector.phi(silenceMs))) / 10,
+      downBy: by,
+    };
   }
 
   timeToDownMs(at: Ms): Ms | null {
@@ -392,6 +407,7 @@ export class NodeRuntime {
       timeToSuspectMs: this.#timeTo(at, this.#detector.timeToPhi(suspectAt)),
       timeToDownMs: this.#timeTo(at, down.silenceMs),
       downBy: down.by,
+      limits: this.silenceLimits(),
       maxSilenceMs,
       detector: preset,
       explain: this.#explain(at, withheld),
@@ -483,6 +499,10 @@ export class NodeRuntime {
 
   #downAfter(confirmation = confirmationOf(this.#failed)): SilenceLimit {
     return silenceLimit(this.plan, this.detection, this.#suspicion, this.pool, confirmation);
+  }
+
+  #frozenLimit(): SilenceLimit {
+    return this.#downAfter(this.plan.liveness === null ? 'none' : 'silent');
   }
 
   #explain(at: Ms, withheld: boolean): Text {

@@ -28,6 +28,16 @@ type Change =
   | { readonly kind: 'level'; readonly id: string; readonly level: LiveCluster['status']['level'] }
   | { readonly kind: 'remove'; readonly id: string };
 
+const LIMITS = {
+  usualMs: 1000,
+  suspectMs: 3000,
+  downMs: 8000,
+  downPhi: 4.6,
+  downBy: 'confirmation',
+} as const;
+const withLimits = ({ silenceLimits = LIMITS, ...node }: LiveNode): LiveNode =>
+  node.status.state === 'suspect' ? { ...node, silenceLimits } : node;
+
 const id = fc.constantFrom('a', 'b', 'c');
 const change: fc.Arbitrary<Change> = fc.oneof(
   fc.record({
@@ -36,6 +46,7 @@ const change: fc.Arbitrary<Change> = fc.oneof(
     change: fc.record(
       {
         phi: fc.option(fc.integer({ min: 0, max: 120 }).map((tenths) => tenths / 10)),
+        silenceLimits: fc.constantFrom(LIMITS, { ...LIMITS, downMs: 3500 }),
         clusters: fc.constantFrom([], [{ id: 'a', membership: 'voter', role: 'leader' } as const]),
       },
       { requiredKeys: [], noNullPrototype: true },
@@ -93,7 +104,7 @@ const createMonitored = () => {
       boot,
       at: START + version * 1000,
       version,
-      nodes: changedNodes.flatMap(([, { node }]) => node ?? []),
+      nodes: changedNodes.flatMap(([, { node }]) => (node === null ? [] : withLimits(node))),
       removedNodes: changedNodes.flatMap(([name, { node }]) => (node === null ? [name] : [])),
       clusters: changedClusters.flatMap(([, { cluster }]) => cluster ?? []),
       removedClusters: changedClusters.flatMap(([name, { cluster }]) => (cluster === null ? [name] : [])),

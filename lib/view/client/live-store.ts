@@ -82,12 +82,16 @@ export const applyDelta = (before: Snapshot, frame: StreamDelta, receivedAt: num
   if (frame.n !== undefined || frame.nodes !== undefined || frame.removed !== undefined) {
     const next = new Map(nodes);
     for (const row of frame.nodes ?? []) next.set(row.id, row);
+    const limits = new Map(frame.silenceLimits);
     for (const [id, state, phi, flags, silentSince] of frame.n ?? []) {
       const row = next.get(id);
       if (row === undefined) continue;
       const word = NODE_STATES[state] ?? 'unknown';
+      const { silenceLimits: known, ...rest } = row;
+      const silenceLimits = limits.get(id) ?? known;
       next.set(id, {
-        ...row,
+        ...rest,
+        ...(word === 'suspect' && silenceLimits && { silenceLimits }),
         at: frame.at,
         state: word,
         since: word === row.state ? row.since : frame.at,

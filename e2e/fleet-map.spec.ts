@@ -4,7 +4,7 @@ import { startProduct } from '#bench/harness/product.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 
 import { layoutFaultsOf } from './layout.ts';
-import { openPage } from './open-page.ts';
+import { openPage, openTab } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
 
 test('among 500 clusters, the fleet map puts the failed one first and finds any other', async ({ page }) => {
@@ -27,6 +27,10 @@ test('among 500 clusters, the fleet map puts the failed one first and finds any 
   await failing.stop();
   await openPage(page, `${product.url}/topology`);
   const rows = page.getByTestId('fleet-grid').locator('tbody tr');
+  const maps = page.getByTestId('cluster-rows');
+  await expect(maps.locator('[data-member="service-437-b"]')).toContainText('down for');
+  await expect(maps.getByTestId('map')).toHaveCount(1);
+  await openTab(page, 'Grid');
   await expect(rows.first().getByRole('link', { name: 'service-437-b: down' })).toBeVisible();
   await page.getByRole('button', { name: '470 more clusters (healthy)' }).click();
   await expect(rows).toHaveCount(80);
@@ -35,5 +39,7 @@ test('among 500 clusters, the fleet map puts the failed one first and finds any 
   await saveScreenshot(page, '500 clusters');
   await page.getByRole('searchbox', { name: 'Filter clusters' }).fill('service-499');
   await expect(rows).toHaveCount(1);
+  await openTab(page, 'Map');
+  await expect(maps.locator('[data-member="service-499-a"]')).toBeVisible();
   await expect.poll(() => layoutFaultsOf(page)).toEqual([]);
 });

@@ -8,7 +8,7 @@ import type { ClustersDto, NodesDto } from '#lib/status/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { createSnippet } from './frames.ts';
-import { openPage, untilAlive } from './open-page.ts';
+import { openPage, openTab, untilAlive } from './open-page.ts';
 import { pushFleet } from './pushed-fleet.ts';
 import type { PushedFleet } from './pushed-fleet.ts';
 
@@ -155,6 +155,7 @@ test('the page of the group has one lane for all nodes, and the worst ones inste
   await openPage(page, `${product.url}/clusters/edge`);
   await expect(worstRows(page).first()).toHaveAttribute('data-node', /^e-07-/);
   await expect(page.locator('tr[data-node]')).toHaveCount(20);
+  await openTab(page, 'History');
   const lanes = page.getByRole('img', { name: 'State', exact: true });
   await expect(lanes).toContainText('Nodes');
   await expect(lanes.locator('rect[data-word]').last()).toHaveAttribute('data-word', 'down');

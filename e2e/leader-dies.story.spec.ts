@@ -3,13 +3,13 @@ import type { Page } from '@playwright/test';
 
 import { eventually } from '#bench/harness/wait.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
-import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
 import { outage } from '#lib/engine/testdata/outage.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
+import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
+import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
-import { openPage } from './open-page.ts';
+import { openPage, openTab } from './open-page.ts';
 import { startSample } from './sample.ts';
 import type { Sample } from './sample.ts';
 
@@ -71,9 +71,9 @@ test.describe('when the leader is killed', () => {
       await context.newPage(),
     ];
     await openPage(overview, sample.url);
-    await openPage(consensus, `${sample.url}/clusters/kv`);
+    await openPage(consensus, `${sample.url}/clusters/kv?tab=history`);
     await openPage(alerts, `${sample.url}/alerts`);
-    await expect(consensus.getByTestId('verdict')).toContainText(
+    await expect(consensus.getByTestId('leadership')).toContainText(
       new RegExp(`^${old} is the leader \\(term \\d+\\), recognized by 5 of 5 members\\.`),
     );
     terms = Number(await consensus.getByTestId('term-ruler').getAttribute('data-terms'));
@@ -118,9 +118,9 @@ test.describe('when the leader is killed', () => {
 
   test('on the page of the cluster, its bar ends, the next leader’s begins, the ruler gains a term, and it is listed first', async () => {
     await expect(consensus.getByTestId('verdict')).toHaveText('kv is degraded but working.');
-    const verdict = consensus.getByTestId('lede');
-    await expect(verdict).toContainText(/kv-\d is the leader \(term \d+\), recognized by 4 of 5/);
-    await expect(verdict).toContainText(`${old} has been down since`);
+    const leadership = consensus.getByTestId('leadership');
+    await expect(leadership).toContainText(/kv-\d is the leader \(term \d+\), recognized by 4 of 5/);
+    await expect(consensus.getByTestId('lede')).toContainText(`${old} has been down since`);
     const { leader } = await sample.kv();
     const lanes = consensus.getByTestId('role-lanes');
     // On a busy machine, a member may have led before, or have a gap in its bar.
@@ -133,14 +133,28 @@ test.describe('when the leader is killed', () => {
     await expect
       .poll(async () => Number(await consensus.getByTestId('term-ruler').getAttribute('data-terms')))
       .toBeGreaterThan(terms);
-    const lede = consensus.getByTestId('lede');
-    await expect(lede).toContainText(`Previous leader: ${old} (term ${before.leader?.term?.text ?? ''})`);
-    await expect(lede).toContainText('At most one leader per term.');
+    await expect(leadership).toContainText(
+      `Previous leader: ${old} (term ${before.leader?.term?.text ?? ''})`,
+    );
+    await expect(leadership).toContainText('At most one leader per term.');
 
+    await openTab(consensus, 'Status');
+    for (const [fact, says] of [
+      ['leader', `${leader?.node}`],
+      ['margin', '1 failure'],
+      ['writes', 'Working'],
+      ['summary', `Restart ${old}`],
+      ['members', 'Already down'],
+    ] as const) {
+      await expect(consensus.getByTestId(fact)).toContainText(says);
+      await expect(consensus.getByTestId(fact)).toBeInViewport({ ratio: 0.99 });
+    }
+
+    await openTab(consensus, 'Replication');
     const rows = consensus.getByTestId('statements').locator('tr[data-member]');
     await expect(rows).toHaveCount(5);
     await expect(rows.first()).toHaveAttribute('data-member', old);
-    await expect(rows.first()).toContainText('no data');
+    await expect(rows.first()).toContainText('down');
     await expect(rows.nth(1)).toContainText('in agreement');
     await expect(consensus.locator(`[data-log="${old}"]`)).toHaveAttribute('data-stopped', 'true');
     await expect(consensus.locator(`[data-log="${old}"]`)).toContainText(/stopped at \d/);
@@ -234,8 +248,7 @@ test.describe('when the leader is killed', () => {
   test('once it is back, the pages say so', async () => {
     await sample.healAll();
     await sample.healthy();
-    // For a minute, the heading is about the restart, and this sentence stands below it.
-    await expect(consensus.getByRole('main')).toContainText('recognized by 5 of 5');
+    await expect(consensus.getByTestId('statements').getByText('in agreement')).toHaveCount(5);
     await expect(consensus.locator(`[data-log="${old}"][data-stopped]`)).toHaveCount(0);
     await eventually('its alert is resolved', async () =>
       (await sample.get<AlertsDto>('/api/alerts')).alerts.every(({ rule }) => rule !== 'NodeDown'),

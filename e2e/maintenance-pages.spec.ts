@@ -1,25 +1,25 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
-
-import { faultsOf } from './accessibility.ts';
-import { layoutFaultsOf } from './layout.ts';
-import { leaveWorkerOut, openPage } from './open-page.ts';
-import { pushFleet } from './pushed-fleet.ts';
-import type { PushedFleet } from './pushed-fleet.ts';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 import { serveMetrics, startRaft } from '#lib/engine/testdata/servers.ts';
 import type { Raft } from '#lib/engine/testdata/servers.ts';
 import type { MaintenanceDto } from '#lib/maintenance/api/schema.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
+
+import { faultsOf } from './accessibility.ts';
+import { layoutFaultsOf } from './layout.ts';
+import { chooseAction, leaveWorkerOut, openPage } from './open-page.ts';
+import { pushFleet } from './pushed-fleet.ts';
+import type { PushedFleet } from './pushed-fleet.ts';
 
 let product: Product;
 let orders: Raft;
@@ -71,7 +71,7 @@ const colorsIn = async (address: string): Promise<string[]> => {
 };
 
 const DIALOG = '[role="dialog"]';
-const CHANGES = /^(Maintenance|Silence|Forget|Extend|End)$/;
+const CHANGES = /^(Maintenance|More actions|Silence|Forget|Extend|End)$/;
 
 const checkLooks = async (page: Page, name: string, within = 'main'): Promise<void> => {
   for (const width of [390, 1440]) {
@@ -105,7 +105,7 @@ test('the topology says what a stop would do, and begins the maintenance', async
   await page.getByRole('checkbox', { name: 'h1' }).check();
   await expect(answer).toContainText('Safe to stop now');
 
-  await button(page, 'Maintenance').click();
+  await button(page.getByTestId('side-panel'), 'Maintenance').click();
   await expect(button(dialog, 'Begin maintenance')).toBeEnabled();
   await page.route('**/api/ok-to-stop?*', () => undefined);
   await expect(dialog).toContainText('No current answer');
@@ -170,7 +170,8 @@ test('nodes and racks of a honeycomb are selected by keyboard', async ({ page })
 
 test('a node in maintenance is no failure on any page, now or in the past', async ({ page }) => {
   await open(page, '/clusters/users');
-  await expect(page.getByTestId('restart-order').getByRole('link')).toHaveText([
+  await button(page, 'Can I stop this?').click();
+  await expect(page.getByTestId('restart-order').getByRole('listitem')).toHaveText([
     'users-2',
     'users-3',
     'users-4',
@@ -185,8 +186,8 @@ test('a node in maintenance is no failure on any page, now or in the past', asyn
   await untilState('orders-3', 'down');
   await open(page, '/clusters/orders');
   await expect(page.getByTestId('lede')).toContainText('In maintenance: orders-3.');
-  await expect(page.getByTestId('restart-order').getByText('Don’t stop now')).toHaveCount(2);
-  await expect(page.getByTestId('statements')).toContainText('maintenance');
+  await expect(button(page.getByTestId('members'), 'No')).toHaveCount(2);
+  await expect(page.getByTestId('members')).toContainText('maintenance');
   await checkLooks(page, 'cluster');
   const at = new Date().toISOString();
   await open(page, '/nodes');
@@ -217,10 +218,10 @@ test('a node in maintenance is no failure on any page, now or in the past', asyn
   fleet.wake();
 
   await product.change(`DELETE /api/maintenance/${id}`);
-  await open(page, '/nodes/orders-3');
+  await open(page, '/nodes/orders-3?tab=history');
   await expect(page.locator('[data-word="down"]').first()).toBeAttached();
   await orders.revive('orders-3');
-  await open(page, `/nodes/orders-3?at=${at}`);
+  await open(page, `/nodes/orders-3?tab=history&at=${at}`);
   await expect(page.getByTestId('verdict')).toHaveText('orders-3 is down for maintenance.');
   await expect(page.locator('[data-word]').last()).toHaveAttribute('data-word', 'maintenance');
   await expect(button(page, CHANGES)).toHaveCount(0);
@@ -263,17 +264,17 @@ test('Forget retires a pushed node or an added target, and says where others are
   await expect(product.change('DELETE /api/nodes/orders-1')).rejects.toThrow(/409.*configuration file/);
   fleet.silence(['e-01-01', 'e-01-02']);
   await open(page, '/nodes/orders-1');
-  await button(page, 'Silence').click();
+  await chooseAction(page, 'Silence');
   await expect(dialog.getByLabel('Matchers')).toHaveValue('node="orders-1"');
   await button(dialog, 'Close').click();
-  await button(page, 'Forget').click();
+  await chooseAction(page, 'Forget');
   await expect(dialog).toContainText('in the configuration file');
 
   const served = await serveMetrics(() => 'requests_total 1\n');
   await product.change('POST /api/targets', { address: served.address, name: 'shop', kind: 'heartbeat' });
   await untilState(served.address, 'up');
   await open(page, `/nodes/${served.address}`);
-  await button(page, 'Forget').click();
+  await chooseAction(page, 'Forget');
   await button(dialog, 'Remove target').click();
   await expect.poll(() => product.get('/api/targets')).toMatchObject({ targets: [] });
   await served.stop();
@@ -284,7 +285,7 @@ test('Forget retires a pushed node or an added target, and says where others are
     );
   await eventually('an alert', async () => (await alerts()).length > 0);
   await open(page, '/nodes/e-01-01');
-  await button(page, 'Forget').click();
+  await chooseAction(page, 'Forget');
   await expect(dialog).toContainText('It returns if it pushes again.');
   await checkLooks(page, 'forget', DIALOG);
   await button(dialog, 'Forget node').click();
@@ -298,7 +299,7 @@ test('Forget retires a pushed node or an added target, and says where others are
   await untilState('e-01-02', 'down');
   await expect(product.get('/api/nodes/e-01-01')).rejects.toThrow('404');
   await open(page, '/clusters/edge');
-  await button(page, 'Forget').click();
+  await chooseAction(page, 'Forget');
   await expect(button(dialog, 'Forget node')).toHaveCount(1);
   await button(dialog, 'Forget node').click();
   await expect(dialog).not.toContainText('e-01-02');
@@ -326,7 +327,7 @@ test('a viewer sees the answers, and can change nothing', async ({ page, request
     await expect(button(page, CHANGES)).toHaveCount(0);
     for (const address of ['/clusters/orders', '/nodes/orders-1']) {
       await openPage(page, secured.url + address);
-      await expect(page.getByTestId('availability')).toBeVisible();
+      await expect(page.getByText('Uptime, 30 d')).toBeVisible();
       await expect(button(page, CHANGES)).toHaveCount(0);
     }
     expect((await page.request.delete(`${secured.url}/api/nodes/orders-1`)).status()).toBe(403);

@@ -13,7 +13,7 @@ import type { UptimeDto } from '#lib/status/profile-schema.ts';
 
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
-import { openPage } from './open-page.ts';
+import { openPage, openTab } from './open-page.ts';
 
 test.skip(
   noEtcd !== null || isMissing('prometheus-node-exporter'),
@@ -63,17 +63,19 @@ const picker = (page: Page): Locator => page.getByRole('combobox', { name: 'Rang
 test('a new host shows its load and the alerts on its instance, long before the next step', async ({
   page,
 }) => {
-  await openPage(page, `${product.url}/nodes/${exporter.address}?range=730d`);
+  await openPage(page, `${product.url}/nodes/${exporter.address}?range=730d&tab=charts`);
   for (const name of ['host-cpu', 'host-memory', 'host-disk'])
     await expect(chart(page, name).getByRole('listitem')).toContainText(/\d%/);
+  await page.getByRole('button', { name: /^\d+ alerts?$/ }).click();
   await expect(page.getByTestId('own-alerts')).toContainText('HostIsOn');
-  await expect(page.getByTestId('countdown')).toHaveCount(0);
+  await page.keyboard.press('Escape');
   await expect(picker(page).locator(':checked')).toHaveText('Last 2 years');
 });
 
 test('a drag zooms, links keep the range, and the zoom can be undone', async ({ page }) => {
   await openPage(page, `${product.url}/clusters/orders?span=1h`);
   await expect(page).toHaveURL(/orders\?range=1h$/);
+  await openTab(page, 'History');
   const lanes = page.getByTestId('role-lanes');
   const width = (await lanes.boundingBox())?.width ?? 0;
   await lanes.dragTo(lanes, {
@@ -81,6 +83,7 @@ test('a drag zooms, links keep the range, and the zoom can be undone', async ({ 
     targetPosition: { x: width - 5, y: 60 },
   });
   await expect(page).toHaveURL(/range=[23]\dm.*&at=/);
+  await openTab(page, 'Replication');
   await page
     .getByTestId('statements')
     .getByRole('link', { name: nameOf(1) })
@@ -133,10 +136,11 @@ test('a slow query is asked once, and drawn for the range that it was asked for'
 });
 
 test('etcd and its members show their own charts, uptime and certificates', async ({ page }) => {
-  for (const path of [MEMBER, '/clusters/orders']) {
+  for (const path of [MEMBER, '/clusters/orders?tab=history']) {
     await openPage(page, product.url + path);
     await expect(page.getByTestId('availability')).toContainText(/Uptime, 30 d[\d.]+%only .* observed/);
     await expect(page.getByTestId('availability')).toContainText(/Certificateexpires in 1\sd 23\sh/);
+    await openTab(page, 'Charts');
     await expect(chart(page, 'db-size')).toContainText(/kB.*limit2\.1\d?\sGB/);
     await eventually('writes show as fsyncs', async () => {
       for (const member of etcd.members.slice(0, 1))
@@ -150,10 +154,13 @@ test('etcd and its members show their own charts, uptime and certificates', asyn
 
 test('the pages fit every width in both languages', async ({ page, context }) => {
   for (const lang of ['en', 'zh'])
-    for (const path of [MEMBER, '/clusters/orders']) {
+    for (const path of [
+      ...['status', 'charts', 'detector'].map((tab) => `${MEMBER}?tab=${tab}`),
+      ...['status', 'replication', 'charts', 'history'].map((tab) => `/clusters/orders?tab=${tab}`),
+    ]) {
       await context.addCookies([{ name: 'lang', value: lang, url: product.url }]);
-      await openPage(page, `${product.url}${path}?range=5m`);
-      await expect(chart(page, 'db-size').getByRole('slider')).toBeVisible();
+      await openPage(page, `${product.url}${path}&range=5m`);
+      if (path.endsWith('charts')) await expect(chart(page, 'db-size').getByRole('slider')).toBeVisible();
       await expect(page.locator('main .skeleton')).toHaveCount(0);
       for (const width of [1440, 1024, 390]) {
         await page.setViewportSize({ width, height: 900 });
@@ -192,6 +199,7 @@ test('long names stay different at the ends of lines, and leave the alerts room 
 test('a member that is down loses uptime, and shows the evidence', async ({ page }) => {
   await openPage(page, product.url + MEMBER);
   etcd.kill(nameOf(1));
+  await expect(page.getByTestId('suspicion-scale')).toHaveAttribute('data-suspicion', 'down');
   await expect(page.getByTestId('phi-chart')).toBeVisible();
   await expect
     .poll(async () => (await product.get<UptimeDto>(`/api${MEMBER}/uptime`)).periods[0]?.share)

@@ -51,8 +51,8 @@ test('an observer that is started by the shown command says which nodes it hears
     await expectSound(page, 'matrix');
 
     await openPage(page, `${product.url}/nodes/n3`);
-    const hearing = page.getByRole('cell', { name: /^oslo/ });
-    await expect(hearing).toContainText('no contact', SLOW);
+    const hearing = page.getByTestId('observers').getByRole('listitem').filter({ hasText: /^oslo/ });
+    await expect(hearing).toContainText(/not for \d/, SLOW);
     await expectSound(page, 'node');
     observer.kill();
     await expect(hearing).toContainText('no data', SLOW);

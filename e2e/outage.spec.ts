@@ -133,9 +133,9 @@ test('past pages offer no actions and show the state of that time', async ({ pag
     ['/topology?cluster=kv', 'has lost quorum'],
     ['/topology?cluster=kv&view=matrix', 'Row receives from column'],
     ['/topology?cluster=kv&view=table', 'has lost quorum'],
-    ['/clusters/kv', 'Reported by each member'],
+    ['/clusters/kv?tab=replication', 'Reported by each member'],
     ['/nodes', 'nodes are up'],
-    ['/nodes/kv-1', 'Uptime, 24 h'],
+    ['/nodes/kv-1', 'Uptime, 30 d'],
     ['/alerts', 'firing.'],
     [`/incidents/${incident.id}`, 'have been down since'],
     ['/rules', 'evaluated'],
@@ -188,9 +188,8 @@ test('past views also show who heard whom and how long a node had been silent', 
   await expect(page.locator('[data-pair="kv-1 kv-2"]')).toHaveText('reachable');
   await expect(page.getByText('round-trip times per pair aren’t stored')).toBeVisible();
   await openPage(page, sample.url + at('/nodes/kv-1', calmAt));
-  await page.getByText('Failure detection').click();
   await expect(page.getByTestId('heard-by').getByText('reachable', { exact: true })).toHaveCount(4);
-  await expect(page.getByTestId('countdown')).toHaveCount(0);
+  await expect(page.getByTestId('suspicion-scale')).toHaveAttribute('data-suspicion', 'up');
 });
 
 test('by keyboard alone, a time can be chosen with the scrubber, the previous and next event, and the time field', async ({

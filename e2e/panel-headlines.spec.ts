@@ -18,7 +18,7 @@ const PAGES = [
   ['fleet', '', '/topology'],
   ['cluster', 'cluster=kv', '/topology?cluster=kv'],
   ['topology', 'cluster=kv', '/topology?cluster=kv'],
-  ['leader', 'cluster=kv', '/clusters/kv'],
+  ['leader', 'cluster=kv', '/clusters/kv?tab=history'],
   ['alerts', '', '/alerts'],
   ['timeline', '', '/alerts'],
   ['suspicion', '', '/nodes'],
@@ -64,7 +64,11 @@ const compare = async (page: Page, says: RegExp): Promise<void> => {
     // Both are live, so they are compared once they have caught up with each other.
     await expect(async () => {
       const headline = await page.getByTestId('verdict').innerText();
-      expect(await embed.locator('.panel-sentence').innerText()).toBe(headline);
+      const said = await embed.locator('.panel-sentence').innerText();
+      // While all is well, this panel begins like its tab.
+      if (panel === 'leader' && headline === 'kv is healthy.')
+        expect(await page.getByTestId('leadership').innerText()).toContain(said);
+      else expect(said).toBe(headline);
     }, `${panel} and ${path}`).toPass({ timeout: 60_000 });
     await saveScreenshot(embed, `${test.info().title} ${panel} ${options}`);
   }

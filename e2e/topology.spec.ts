@@ -1,3 +1,5 @@
+import type { NodeDto } from '#lib/status/schema.ts';
+
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
@@ -32,4 +34,37 @@ test('a partition is drawn as two sides, and the marks agree with the sentence',
     expect(await faultsOf(page, MAP)).toEqual([]);
   }
   await sample.healAll();
+});
+
+test('all clusters stand in their zones, and members keep their places when the leader changes', async ({
+  page,
+  sample,
+}) => {
+  await openPage(page, `${sample.url}/topology`);
+  const members = page.locator('[data-member]');
+  await expect(page.locator('[data-link="follows"]')).toHaveCount(6);
+  await expect(members).toHaveCount(10);
+  const leftEdges = () =>
+    members.evaluateAll((all) =>
+      all.map((each) => [each.dataset.member, each.getBoundingClientRect().x] as const),
+    );
+  const before = await leftEdges();
+  for (const [node, x] of before) {
+    const { labels } = await sample.get<NodeDto>(`/api/nodes/${node}`);
+    const zone = await page.locator(`[data-place="${labels.zone}"]`).boundingBox();
+    expect(zone !== null && x > zone.x && x < zone.x + zone.width, `${node} is in its zone`).toBe(true);
+  }
+
+  const old = (await sample.kv()).leader?.node ?? '';
+  await sample.fault({ kind: 'kill', node: old });
+  await expect(page.locator(`[data-member="${old}"]`)).toContainText('down for');
+  await expect(page.locator('[data-link="follows"]')).toHaveCount(5);
+  await expect.poll(leftEdges).toEqual(before);
+  await expect(members.last()).toBeInViewport();
+
+  await page.locator('[data-member="px-1"]').click();
+  await expect(page.getByTestId('stop-answer')).toContainText('px would keep working');
+  await page.getByRole('button', { name: 'Zone a' }).click();
+  await expect(page.getByTestId('stop-answer').getByRole('listitem')).toHaveCount(3);
+  expect(await faultsOf(page)).toEqual([]);
 });

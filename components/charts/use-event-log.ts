@@ -39,15 +39,15 @@ const readLog = async (query: LogQuery, spanMs: Ms, end: Ms, lang: string): Prom
 
 /**
  * Lanes and events for a range that ends at the page's time. Both are read together so that they match, and again
- * when `changed` changes.
+ * when `changed` changes. Without a query, nothing is read.
  */
-export const useEventLog = (spanMs: Ms, query: LogQuery, changed: unknown) => {
+export const useEventLog = (spanMs: Ms, query: LogQuery | null, changed: unknown) => {
   const lang = useLang();
   const { now } = useInstant();
   const { data, error } = useLatest(
-    ['story', query, spanMs, lang],
+    query && ['story', query, spanMs, lang],
     changed,
-    () => readLog(query, spanMs, now(), lang),
+    async () => (query === null ? undefined : readLog(query, spanMs, now(), lang)),
     // The end of a short range moves visibly.
     Math.min(useEventRefresh(REFRESH_MS), Math.max(REFRESH_MS, spanMs / 6)),
   );

@@ -55,7 +55,7 @@ export const LaneEnd = ({
   const backed = chosen !== null && chosen.count >= (cluster.quorum?.quorumSize ?? 1) ? chosen.leader : null;
   const disagrees = isRead && backed !== null && segments.leader !== backed;
   const state = row === undefined ? 'unknown' : shownState(row);
-  const isAway = state === 'maintenance' && segments === member.segments.at(-1);
+  const isAway = (state === 'maintenance' || state === 'down') && segments === member.segments.at(-1);
   const glyph: GlyphName = !isRead
     ? state === 'up'
       ? 'unknown'
@@ -90,7 +90,7 @@ export const LaneEnd = ({
         fontWeight="600"
         fill={disagrees ? 'var(--st-suspect-ink)' : 'var(--ink)'}
       >
-        {t(isRead ? `ui.role.${segments.role}` : isAway ? 'ui.state.maintenance' : 'consensus.not-read')}
+        {t(isRead ? `ui.role.${segments.role}` : isAway ? `ui.state.${state}` : 'consensus.not-read')}
       </text>
       <text x={x + 32} y={y + 13} fontSize="11" fill="var(--ink-3)">
         {!isRead && segments !== null

@@ -1,19 +1,19 @@
 import { useMemo } from 'react';
 
-import { Legend, LegendItem } from '#components/charts/legend.tsx';
 import { CursorChart, CursorMark, useCursor } from '#components/charts/cursor.tsx';
 import { LaneSwatch } from '#components/charts/lanes/lane.tsx';
+import { Legend, LegendItem } from '#components/charts/legend.tsx';
 import { TimeAxis } from '#components/charts/time-axis.tsx';
 import { timeScale } from '#components/charts/time-scale.ts';
 import { useWidth } from '#components/charts/use-width.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/status/schema.ts';
-import { agreements, elections, segmentAt, termSpans } from '#lib/consensus/history/role-history.ts';
+import { elections, segmentAt, termSpans } from '#lib/consensus/history/role-history.ts';
 import type { Agreement } from '#lib/consensus/history/role-history.ts';
 import { nameLength } from '#lib/model/strings/short-names.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { AgreeLane } from './agree-lane.tsx';
 import { useStatementText } from './lane-ends.tsx';
@@ -21,6 +21,7 @@ import { MemberRow, NAME_SIZE } from './lane-row.tsx';
 import { useMemberNames } from './member-names.ts';
 import { SuccessionNotes } from './succession-notes.tsx';
 import { TermRuler } from './term-ruler.tsx';
+import { termKindOf, useAgreements } from './use-role-history.ts';
 import type { RoleHistory } from './use-role-history.ts';
 
 const NARROW = 640;
@@ -45,17 +46,8 @@ export const RoleLanes = ({
   const cursor = useCursor();
   const { members } = history;
   const shortened = useMemberNames(cluster, 8);
-  const voters = useMemo(() => new Set(cluster.summary.voters.map((voter) => voter.node)), [cluster]);
-  // A server without Sentinels needs only its own word.
-  const votersKey = (voters.size === 0 ? members.map(({ node }) => node) : [...voters]).join(' ');
-  const derived = useMemo(
-    () => ({
-      terms: termSpans(members),
-      agreed: agreements(members, new Set(votersKey.split(' '))),
-      elections: elections(members),
-    }),
-    [members, votersKey],
-  );
+  const agreed = useAgreements(cluster, members);
+  const derived = useMemo(() => ({ terms: termSpans(members), elections: elections(members) }), [members]);
   // Members that can't be read may well agree.
   const isRead = ({ from, to, count }: Agreement): boolean =>
     count > 0 ||
@@ -71,10 +63,7 @@ export const RoleLanes = ({
   const lanesEnd = FIRST_LANE + rowHeight * members.length;
   const bottom = lanesEnd + AGREE_HEIGHT;
   const at = cursor.at === null ? end - 1 : Math.min(end - 1, cursor.at);
-  const termKind =
-    cluster.leader?.term?.kind ??
-    cluster.members.find((member) => member.term !== null)?.term?.kind ??
-    'term';
+  const termKind = termKindOf(cluster);
   const said = useStatementText(termKind);
   const statements = members.map((member) => `${member.node} ${said(segmentAt(member, at))}`).join('; ');
   const firstAt = Math.min(...members.flatMap((member) => member.segments[0]?.from ?? []));
@@ -125,7 +114,7 @@ export const RoleLanes = ({
               key={member.node}
               cluster={cluster}
               member={member}
-              agreed={derived.agreed}
+              agreed={agreed}
               at={at}
               top={FIRST_LANE + i * rowHeight}
               height={rowHeight}
@@ -138,9 +127,9 @@ export const RoleLanes = ({
             />
           ))}
           <AgreeLane
-            agreed={derived.agreed.filter(isRead)}
+            agreed={agreed.filter(isRead)}
             names={shortened}
-            voters={voters.size}
+            voters={cluster.summary.voters.length}
             quorumSize={cluster.quorum?.quorumSize ?? 1}
             at={at}
             scale={scale}

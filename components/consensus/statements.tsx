@@ -28,6 +28,7 @@ const rank = (member: Member): number =>
 const Verdict = ({ member }: { member: Member }) => {
   const t = useTranslations();
   if (!isRead(member) && member.isMaintained === true) return <StateMark state="maintenance" />;
+  if (!isRead(member) && member.state === 'down') return <StateMark state="down" />;
   if (!isRead(member))
     return (
       <Marked
@@ -67,7 +68,7 @@ const useWhy = (cluster: ClusterDto) => {
     const parts: string[] = [];
     const chosen = cluster.leader?.state === 'one' ? cluster.leader.node : null;
     if (!isRead(member)) {
-      if (member.state !== 'up')
+      if (member.state !== 'up' && member.state !== 'down')
         parts.push(t('consensus.why-state', { state: t(`ui.state.${member.state}`) }));
       if (member.readError !== null) parts.push(t('consensus.why-error', { error: member.readError }));
     } else if (member.agrees === false && chosen !== null) {

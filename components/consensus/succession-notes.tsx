@@ -30,13 +30,6 @@ const placed = (wanted: readonly Wanted[], scale: TimeScale): Note[] => {
   const taken: [number, number][] = wanted.map(({ x }) => [x - 6, x + 6]);
   const free = (from: number, to: number): boolean =>
     from >= scale.left && to <= scale.right && taken.every(([a, b]) => to <= a || from >= b);
-  /** The next position to the left that doesn't overlap anything. */
-  const leftOfAll = (from: number, width: number): number => {
-    let at = from;
-    for (const [a, b] of taken.toSorted((one, other) => other[0] - one[0]))
-      if (at < b && at + width > a) at = a - GAP - width;
-    return at;
-  };
   /** A label beyond another glyph would seem to belong to that glyph. */
   const isBeside = (to: number, leftOf: number): boolean => !wanted.some(({ x }) => x > to && x < leftOf);
   return wanted.map(({ x, glyph, labels, leftOf }) => {
@@ -45,7 +38,7 @@ const placed = (wanted: readonly Wanted[], scale: TimeScale): Note[] => {
       const right = x + GAP;
       const left = leftOf - GAP - width;
       const near = glyph === 'leader' ? [right, left] : [left, right];
-      return [...near, leftOfAll(left, width)].map((from) => ({ label, from, to: from + width }));
+      return near.map((from) => ({ label, from, to: from + width }));
     });
     const place = places.find(({ from, to }) => free(from, to) && isBeside(to, leftOf));
     if (place !== undefined) taken.push([place.from, place.to]);

@@ -3,13 +3,15 @@ import { useMemo } from 'react';
 import { openEnd, useEventLog } from '#components/charts/use-event-log.ts';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { useSnapshot } from '#components/shell/live.ts';
-import type { MemberHistory } from '#lib/consensus/history/role-history.ts';
+import { agreements } from '#lib/consensus/history/role-history.ts';
+import type { Agreement, MemberHistory } from '#lib/consensus/history/role-history.ts';
 import { successions } from '#lib/consensus/history/successions.ts';
 import type { LeaderChange, Succession } from '#lib/consensus/history/successions.ts';
-import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { ROLES } from '#lib/model/clusters/node.ts';
 import { isVariant } from '#lib/model/event-variant.ts';
+import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { ClusterDto, TermDto } from '#lib/status/schema.ts';
 
 export interface RoleHistory {
   /** Sorted by name. */
@@ -54,14 +56,16 @@ const changesOf = ({ events }: Log): LeaderChange[] =>
   });
 
 /** Roles and changes of leader over a range that ends at the page's time. Refreshes with `changed`, and with the cluster's events. */
-export const useRoleHistory = (cluster: string, spanMs: Ms, changed: string) => {
+export const useRoleHistory = (cluster: string | null, spanMs: Ms, changed: string) => {
   const newest = useSnapshot().events.find((event) => event.cluster === cluster)?.id;
   const { log, error } = useEventLog(
     spanMs,
-    {
-      lanes: { cluster, kinds: ['role'] },
-      events: { cluster, kind: ['leader.lost', 'leader.elected'], from: null },
-    },
+    cluster === null
+      ? null
+      : {
+          lanes: { cluster, kinds: ['role'] },
+          events: { cluster, kind: ['leader.lost', 'leader.elected'], from: null },
+        },
     `${changed} ${newest}`,
   );
   const history = useMemo(
@@ -75,3 +79,17 @@ export const useRoleHistory = (cluster: string, spanMs: Ms, changed: string) => 
   );
   return { history, error };
 };
+
+/** How many voters named the same leader, over time. */
+export const useAgreements = (
+  { summary: { voters } }: ClusterDto,
+  members: readonly MemberHistory[],
+): readonly Agreement[] => {
+  // A server without Sentinels needs only its own word.
+  const joined = (voters.length === 0 ? members : voters).map(({ node }) => node).join(' ');
+  return useMemo(() => agreements(members, new Set(joined.split(' '))), [members, joined]);
+};
+
+/** What its system calls a term. */
+export const termKindOf = ({ leader, members }: ClusterDto): TermDto['kind'] =>
+  (leader?.term ?? members.find(({ term }) => term !== null)?.term)?.kind ?? 'term';

@@ -1,16 +1,15 @@
 import dynamic from 'next/dynamic';
 
-import { usePhiLimits } from '#components/charts/phi-limits.ts';
-import { STATE_INK } from '#components/marks/glyphs.tsx';
-import { PhiBar } from '#components/marks/phi-bar.tsx';
 import { StateCount, StateMark } from '#components/marks/state.tsx';
-import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
+import { SuspicionScale, SuspicionTrack } from '#components/suspicion/gauges.tsx';
+import { usePhiLimits } from '#components/suspicion/phi-limits.ts';
+import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { withBasePath } from '#lib/model/base-path.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import { phiText } from '#lib/view/format/number.ts';
-import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { nodePage, nodesPage, pastOf } from './addresses.ts';
 import { PanelFrame, useSaid, useScope, Value, Values } from './frame.tsx';
@@ -25,13 +24,11 @@ type Data = EmbedOf<'suspicion'>;
 type OneNode = NonNullable<Data['node']>;
 
 const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node: OneNode }) => {
-  const lang = useLang();
   const t = useTranslations();
   const nameOf = useNameOf();
   const { suspicion, history } = node;
-  const limits = usePhiLimits(suspicion);
+  const { limits, top } = usePhiLimits(row.state, suspicion);
   const to = Date.parse(data.at);
-  const top = Math.ceil(suspicion.downLimit * 1.2);
   return (
     <PanelFrame
       title={row.title ?? row.name}
@@ -42,18 +39,9 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
       href={nodePage(row.id, pastOf(data))}
       {...useSaid(data.headline)}
     >
-      <Values>
-        <Value label={t('ui.suspicion')}>
-          <b className={row.state === 'up' ? '' : STATE_INK[shownState(row)]}>{phiText(row.phi)}</b>
-          <span className="text-ink-3">/ {phiText(row.downLimit)}</span>
-        </Value>
-        <Value label={t('ui.silent')}>
-          <b>{spanOrUnknown(suspicion.silentMs, lang)}</b>
-        </Value>
-        <Value label={t('embed.down-in')}>
-          <b>{spanOrUnknown(suspicion.timeToDownMs, lang)}</b>
-        </Value>
-      </Values>
+      <div className="panel-values *:w-full">
+        <SuspicionScale node={row} detail={suspicion} />
+      </div>
       <div className="panel-picture panel-chart">
         <TimeLines
           instants={history.map((point) => Date.parse(point.at))}
@@ -78,6 +66,7 @@ const NodeSuspicion = ({ data, row, node }: { data: Data; row: NodeRowDto; node:
 
 const MostSuspect = ({ data }: { data: Data }) => {
   const t = useTranslations();
+  const translate = useTranslate();
   const { nodes, counts } = data;
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   return (
@@ -109,10 +98,10 @@ const MostSuspect = ({ data }: { data: Data }) => {
               {name}
             </a>
             <span className="panel-wide">
-              <PhiBar node={row} width={96} />
+              <SuspicionTrack suspicion={suspicionOf(row)} className="h-1.5 w-24" />
             </span>
-            <span className="flex-none">
-              <b>{phiText(row.phi)}</b> <span className="text-ink-3">/ {phiText(row.downLimit)}</span>
+            <span className="min-w-[28%] flex-none text-12 text-ink-2">
+              {translate(suspicionOf(row).text)}
             </span>
           </li>
         )}

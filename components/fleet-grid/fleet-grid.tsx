@@ -1,23 +1,19 @@
 import { useState } from 'react';
 
 import { useWidth } from '#components/charts/use-width.ts';
-import { StopAnswer } from '#components/maintenance/answer.tsx';
-import { useStopAnswer } from '#components/maintenance/use-current.ts';
+import { Loss } from '#components/maintenance/loss.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
-import { Segments } from '#components/marks/segments.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
-import { hostHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
-import { Link } from '#components/shell/link.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
+import { PlaceChoice } from '#components/topology/place-choice.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { placeOf } from '#lib/model/clusters/place.ts';
-import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
-import { NO_SELECTION } from '#lib/view/selection.ts';
 import { columnKinds, columnsOf, tellingKind, withDependents } from '#lib/model/clusters/fleet-grid.ts';
 import type { Column, ColumnKind } from '#lib/model/clusters/fleet-grid.ts';
+import { placeOf } from '#lib/model/clusters/place.ts';
 import { nameLength } from '#lib/model/strings/short-names.ts';
+import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 import { hasNews, worstFirst } from '#lib/status/summaries/clusters.ts';
 
 import { DOWN, GridRow } from './grid-row.tsx';
@@ -33,29 +29,6 @@ const CHARACTER_PX = 7.6;
 const MIN_PLACE_CHARS = 10;
 const MIN_COLUMNS = 3;
 const MORE_ROWS = 50;
-
-/** What would happen if a zone, rack or host failed now. */
-const Loss = ({ kind, name }: { kind: ColumnKind; name: string }) => {
-  const t = useTranslations();
-  const title = t('grid.loss', { place: `${kind} ${name}` });
-  return (
-    <section
-      aria-label={title}
-      className="mb-3 min-w-0 rounded-3 border border-line-2 p-3 @5xl:order-last @5xl:w-[364px] @5xl:flex-none"
-    >
-      <h2 className="mb-1 font-head wrap-anywhere">
-        {kind === 'host' ? (
-          <Link href={hostHref(name)} className="quiet">
-            {title}
-          </Link>
-        ) : (
-          title
-        )}
-      </h2>
-      <StopAnswer current={useStopAnswer({ ...NO_SELECTION, [kind]: [name] })} />
-    </section>
-  );
-};
 
 /**
  * The fleet map: a row for each cluster, worst first, and a column for each zone, rack or host.
@@ -125,18 +98,17 @@ export const FleetGrid = ({
     >
       <div className="mb-1 flex flex-wrap items-center justify-end gap-3">
         {children}
-        {kinds.length > 1 && (
-          <Segments
-            label={t('ui.place')}
-            values={kinds}
-            chosen={kind}
-            choose={setKind}
-            textOf={(each) => t(each === 'rack' ? 'fleet.rack' : `ui.${each}`)}
-          />
-        )}
+        <PlaceChoice kinds={kinds} chosen={kind} choose={setKind} />
       </div>
       <div className="items-start gap-6 @5xl:flex">
-        {selected !== null && <Loss kind={kind} name={selected} />}
+        {selected !== null && (
+          <Loss
+            kind={kind}
+            name={selected}
+            onClose={() => setChosen(null)}
+            className="mb-3 @5xl:order-last @5xl:w-[364px] @5xl:flex-none"
+          />
+        )}
         <div ref={box} className="min-w-0 flex-1">
           <table className="w-full table-fixed border-collapse" aria-label={t('grid.title')}>
             <thead className="text-12 text-ink-2 [&_th]:font-normal">
@@ -174,8 +146,8 @@ export const FleetGrid = ({
                     )}
                   </th>
                 ))}
-                <th scope="col" className="w-12 pr-1 text-right @xl:w-26">
-                  {t('grid.can-lose')}
+                <th scope="col" className="w-14 pr-1 text-right @xl:w-26">
+                  {t('ui.survives')}
                 </th>
                 {hasWrites && (
                   <th scope="col" className="w-20 pr-1 text-right">

@@ -1,7 +1,7 @@
 import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
 import { ShortName } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { nodeHref, topologyHref } from '#components/shell/hrefs.ts';
+import { clusterHref, nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
@@ -100,7 +100,7 @@ export const GridRow = ({
             </span>
           )}
           <span className="min-w-0 wrap-anywhere">
-            <Link href={topologyHref(id)} prefetch={false} className="font-head">
+            <Link href={clusterHref(id)} prefetch={false} className="font-head">
               <ShortName kind="cluster" name={name} among={names} />
             </Link>{' '}
             {dependsOn.length > 0 && (

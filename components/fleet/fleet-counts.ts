@@ -39,12 +39,3 @@ export const usePlaceName = (kind: Fleet['kind']) => {
     [kind, t],
   );
 };
-
-/** The down limit for the legend: the one that most nodes have, or null if none is known. */
-export const usualLimit = (members: ReadonlyMap<string, NodeRowDto>): number | null => {
-  const counts = new Map<number, number>();
-  for (const { downLimit } of members.values())
-    if (downLimit !== null) counts.set(downLimit, (counts.get(downLimit) ?? 0) + 1);
-  const [most] = [...counts].toSorted(([, a], [, b]) => b - a);
-  return most?.[0] ?? null;
-};

@@ -1,5 +1,4 @@
 import { useTranslations } from '#components/translations.tsx';
-import { phiText } from '#lib/view/format/number.ts';
 import { PHI_APPEARANCES, STATE_APPEARANCES } from '#lib/view/topology/appearance.ts';
 import type { Colouring, Appearance } from '#lib/view/topology/appearance.ts';
 
@@ -32,12 +31,9 @@ const Swatch = ({ appearance }: { appearance: Appearance }) => {
 export const FleetLegend = ({
   counts,
   colouring,
-  limit,
 }: {
   counts: ReadonlyMap<Appearance, number>;
   colouring: Colouring;
-  /** The φ at which a node counts as down; null if unknown. */
-  limit: number | null;
 }) => {
   const t = useTranslations();
   return (
@@ -56,7 +52,7 @@ export const FleetLegend = ({
             <span className={count === 0 ? 'opacity-45' : ''}>
               <Swatch appearance={appearance} />
             </span>
-            {t(`fleet.look.${appearance}`, { limit: limit === null ? 'Φ*' : phiText(limit) })}{' '}
+            {t(`fleet.look.${appearance}`)}{' '}
             <b className={count === 0 ? 'font-normal' : 'font-head text-ink'}>{count.toLocaleString('en')}</b>
           </li>
         );

@@ -3,16 +3,17 @@ import { useState } from 'react';
 
 import { Segments } from '#components/marks/segments.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { nodeHref, topologyHref } from '#components/shell/hrefs.ts';
+import { clusterHref, nodeHref } from '#components/shell/hrefs.ts';
+import { useInstant } from '#components/shell/instant.tsx';
 import { Link, useHref } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { ColourChoice, colouringIn } from './colour-choice.tsx';
 import { FleetLegend } from './fleet-legend.tsx';
 import { FleetMap } from './fleet-map.tsx';
+import type { FleetMapProps } from './fleet-map.tsx';
 import { FleetTable } from './fleet-table.tsx';
 import { useFleetMap, useMembers } from './use-fleet.ts';
 import { WorstList } from './worst-list.tsx';
@@ -30,9 +31,15 @@ const note = (name: string, value: string): void => {
 export const FleetSection = ({
   cluster,
   isAlone,
+  selection,
+  children,
 }: {
   cluster: Pick<ClusterRowDto, 'id' | 'name'>;
   isAlone: boolean;
+  /** Absent: it keeps its own. */
+  selection?: Pick<FleetMapProps, 'selected' | 'onSelect' | 'picked' | 'onPick'>;
+  /** Stand in place of the list. */
+  children?: React.ReactNode;
 }) => {
   const t = useTranslations();
   const router = useRouter();
@@ -42,7 +49,7 @@ export const FleetSection = ({
   const { nodes, at } = useSnapshot();
   const members = useMembers(nodes, cluster.id);
   const colouring = colouringIn(params);
-  const { fleet, counts, limit } = useFleetMap(members, colouring);
+  const { fleet, counts } = useFleetMap(members, colouring);
   const view = VIEWS.find((each) => each === params.get('view')) ?? 'map';
   const [selected, select] = useState<string | null>(null);
   const [pointed, point] = useState<string | null>(null);
@@ -52,7 +59,7 @@ export const FleetSection = ({
       {!isAlone && (
         <div className="head">
           <h2>
-            <Link href={topologyHref(cluster.id)}>
+            <Link href={clusterHref(cluster.id)}>
               <Name kind="cluster" id={cluster.id} />
             </Link>
           </h2>
@@ -69,7 +76,7 @@ export const FleetSection = ({
           className="max-[720px]:min-h-11"
         />
         <div className={`min-[1180px]:ml-auto ${isKnown ? '' : 'invisible'}`}>
-          <FleetLegend counts={counts} colouring={colouring} limit={limit} />
+          <FleetLegend counts={counts} colouring={colouring} />
         </div>
       </div>
       <div className="grid gap-x-6 gap-y-6 min-[1180px]:grid-cols-[minmax(0,1fr)_384px]">
@@ -85,21 +92,25 @@ export const FleetSection = ({
               selected={selected}
               pointed={pointed}
               onSelect={select}
+              {...selection}
               onOpen={(node) => router.push(toHref(nodeHref(node)))}
             />
           ) : (
             <FleetTable fleet={fleet} members={members} />
           )}
         </div>
-        <aside className="min-w-0 max-[720px]:order-first max-[720px]:min-h-[960px] min-[1180px]:border-l min-[1180px]:border-line min-[1180px]:pl-6">
-          <WorstList
-            subject={`${cluster.id} ${isPast ? at : ''}`}
-            members={members}
-            fleet={fleet}
-            limit={limit}
-            selected={selected}
-            onPoint={point}
-          />
+        <aside
+          className={`min-w-0 max-[720px]:order-first ${children === undefined ? 'max-[720px]:min-h-[960px] min-[1180px]:border-l min-[1180px]:border-line min-[1180px]:pl-6' : ''}`}
+        >
+          {children ?? (
+            <WorstList
+              subject={`${cluster.id} ${isPast ? at : ''}`}
+              members={members}
+              fleet={fleet}
+              selected={selection?.selected ?? selected}
+              onPoint={point}
+            />
+          )}
         </aside>
       </div>
     </section>

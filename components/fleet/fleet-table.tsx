@@ -2,22 +2,23 @@ import { memo, useMemo, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
-import { PhiBar } from '#components/marks/phi-bar.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
+import { useNow } from '#components/shell/use-now.ts';
+import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { phiText } from '#lib/view/format/number.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 
 import { usePlaceName } from './fleet-counts.ts';
-import { Silent } from './worst-list.tsx';
 
 const PAGE = 100;
 
 const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place: string }) => {
+  const now = useNow();
   return (
     <tr className="pick relative h-7 max-[720px]:h-11" data-node={node.id}>
       <td>
@@ -30,13 +31,7 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
         <Flags flags={node.flags} />
       </td>
       <td>
-        <span className="flex items-center gap-2">
-          <PhiBar node={node} />
-          <b>{phiText(node.phi)}</b>
-        </span>
-      </td>
-      <td className="num">
-        <Silent node={node} />
+        <SuspicionBar suspicion={suspicionOf(node, now)} />
       </td>
       <td className="pl-6 text-ink-2 max-[720px]:hidden">{zone}</td>
       <td className="text-ink-2 max-[720px]:hidden">{place}</td>
@@ -75,7 +70,6 @@ export const FleetTable = ({
           'ui.state',
           'ui.node',
           'ui.suspicion',
-          ['ui.silent', 'num'],
           ['ui.zone', 'pl-6 max-[720px]:hidden'],
           [`fleet.${fleet.kind}`, 'max-[720px]:hidden'],
         ]}

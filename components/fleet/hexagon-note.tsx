@@ -2,10 +2,10 @@ import { StateMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { phiText } from '#lib/view/format/number.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import type { Fleet, Place } from '#lib/view/topology/fleet.ts';
 import type { Hexagon } from '#lib/view/topology/honeycomb.ts';
 
@@ -19,8 +19,7 @@ const NodeNote = ({ node, kind }: { node: NodeRowDto; kind: Fleet['kind'] }) => 
   const t = useTranslations();
   const now = useNow();
   const { rack, zone, host } = node.labels;
-  const silentMs =
-    node.silentSince === null || now === 0 ? null : Math.max(0, now - Date.parse(node.silentSince));
+  const translate = useTranslate();
   return (
     <>
       <span className="flex items-baseline gap-2">
@@ -33,12 +32,7 @@ const NodeNote = ({ node, kind }: { node: NodeRowDto; kind: Fleet['kind'] }) => 
         </Link>
         <StateMark state={shownState(node)} />
       </span>
-      <span className="text-ink-2">
-        φ <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>
-        {silentMs !== null && (
-          <>, {t(node.failure === undefined ? 'fleet.silent' : 'ui.failing-for', { silentMs })}</>
-        )}
-      </span>
+      <span className="text-ink-2">{translate(suspicionOf(node, now).text)}</span>
       <span className="truncate text-ink-3">
         {[zone === undefined ? '' : t('ui.zone-named', { zone }), kind === 'rack' ? rack : '', host]
           .filter(Boolean)

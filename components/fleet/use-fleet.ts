@@ -6,7 +6,6 @@ import { fleetOf } from '#lib/view/topology/fleet.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 import { legendCounts } from '#lib/view/topology/hexagon-appearance.ts';
 
-import { usualLimit } from './fleet-counts.ts';
 import { useKept } from './use-kept.ts';
 
 /** The members of a group in the current snapshot. */
@@ -24,12 +23,11 @@ export const useMembers = (
 export const useFleetMap = (members: ReadonlyMap<string, NodeRowDto>, colouring: Colouring) => {
   const fleet = useFleet(members);
   const counts = useMemo(() => legendCounts(fleet, members, colouring), [fleet, members, colouring]);
-  const limit = useMemo(() => usualLimit(members), [members]);
-  return { fleet, counts, limit };
+  return { fleet, counts };
 };
 
 /** The positions of the members, recalculated only when a member is added, removed or moved. */
-export const useFleet = (members: ReadonlyMap<string, NodeRowDto>): Fleet => {
+const useFleet = (members: ReadonlyMap<string, NodeRowDto>): Fleet => {
   const all = useMemo(() => [...members.values()], [members]);
   const shape = useMemo(
     () =>

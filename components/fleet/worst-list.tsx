@@ -1,16 +1,17 @@
 import { memo, useMemo } from 'react';
 
 import { Glyph, STATE_INK } from '#components/marks/glyphs.tsx';
-import { PhiBar } from '#components/marks/phi-bar.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
+import { SuspicionTrack } from '#components/suspicion/gauges.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
+import { writeSpan } from '#lib/messages/duration.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import { phiText } from '#lib/view/format/number.ts';
-import { writeSpan } from '#lib/messages/duration.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 import { worstOf } from '#lib/view/topology/worst.ts';
 
@@ -20,7 +21,7 @@ import { useSettled } from './use-settled.ts';
 const SHOWN = 20;
 
 /** How long a node has been silent. */
-export const Silent = ({ node }: { node: NodeRowDto }) => {
+const Silent = ({ node }: { node: NodeRowDto }) => {
   const lang = useLang();
   const t = useTranslations();
   const now = useNow();
@@ -74,7 +75,7 @@ const Row = memo(({ node, names, places, place, isSelected, onPoint }: RowProps)
     )}
     <td>
       <span className="flex items-center gap-2">
-        <PhiBar node={node} width={32} />
+        <SuspicionTrack suspicion={suspicionOf(node)} className="h-1.5 w-8" />
         <span>{phiText(node.phi)}</span>
       </span>
     </td>
@@ -85,12 +86,11 @@ const Row = memo(({ node, names, places, place, isSelected, onPoint }: RowProps)
 ));
 Row.displayName = 'Row';
 
-/** The worst nodes of a group, each with its φ and both limits. A row opens its node. */
+/** The worst nodes of a group, each with its suspicion. A row opens its node. */
 export const WorstList = ({
   subject,
   members,
   fleet,
-  limit,
   selected,
   onPoint,
 }: {
@@ -98,7 +98,6 @@ export const WorstList = ({
   subject: string;
   members: ReadonlyMap<string, NodeRowDto>;
   fleet: Fleet;
-  limit: number | null;
   selected: string | null;
   onPoint: (node: string | null) => void;
 }) => {
@@ -150,7 +149,7 @@ export const WorstList = ({
             </th>
             {hasPlaces && <th scope="col">{t(`fleet.${fleet.kind}`)}</th>}
             <th scope="col" className="pr-0">
-              {t('fleet.phi-down', { limit: limit === null ? 'Φ*' : phiText(limit) })}
+              {t('ui.phi-chart')}
             </th>
             <th scope="col" className="num whitespace-normal">
               {t('ui.silent')}

@@ -1,7 +1,7 @@
 import { useRights } from '#components/accounts/rights.tsx';
 import { SilenceButton } from '#components/alerts/silence-button.tsx';
 import { TargetButtons } from '#components/checks/target-buttons.tsx';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { MoreButtons } from '#components/marks/more-buttons.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -11,11 +11,11 @@ import { NO_SELECTION } from '#lib/view/selection.ts';
 import { MaintenanceButton } from './begin.tsx';
 import { ForgetCluster, ForgetNode } from './forget.tsx';
 
-/** The buttons below a headline, for those who may change its clusters now. */
+/** The buttons beside a headline, for those who may change its clusters now. */
 const Actions = ({ clusters, children }: { clusters: readonly string[]; children: React.ReactNode }) => {
   const { isPast } = useInstant();
   if (!useRights().mayChange(clusters) || isPast) return null;
-  return <div className="col-start-2 mt-3 flex flex-wrap gap-2">{children}</div>;
+  return children;
 };
 
 /** @param check the id of the check that the node stands for */
@@ -30,16 +30,13 @@ export const NodeActions = ({
   return (
     <Actions clusters={clusters.map((cluster) => cluster.id)}>
       <MaintenanceButton among={[id]} initial={{ ...NO_SELECTION, node: [id] }} />
-      <SilenceButton alerts={[{ labels: { node: id } }]} label="silences.silence" />
-      <DialogButton label={t('forget.title')} title={t('forget.title')} shape="pop">
-        {() => <ForgetNode node={id} state={state} next="/nodes" />}
-      </DialogButton>
-      {check !== undefined && (
-        <>
-          <TargetButtons id={check} />
-          <EmbedButton panel="uptime" cluster={check} />
-        </>
-      )}
+      {check !== undefined && <TargetButtons id={check} />}
+      <MoreButtons>
+        <SilenceButton alerts={[{ labels: { node: id } }]} label="silences.silence" />
+        <DialogButton label={t('forget.title')} title={t('forget.title')} shape="pop">
+          {() => <ForgetNode node={id} state={state} next="/nodes" />}
+        </DialogButton>
+      </MoreButtons>
     </Actions>
   );
 };
@@ -49,11 +46,13 @@ export const ClusterActions = ({ cluster }: { cluster: ClusterDto }) => {
   return (
     <Actions clusters={[cluster.id]}>
       <MaintenanceButton among={cluster.members.map(({ node }) => node)} initial={NO_SELECTION} />
-      <SilenceButton alerts={[{ labels: { cluster: cluster.id } }]} label="silences.silence" />
-      <DialogButton label={t('forget.title')} title={t('forget.title')} shape="drawer">
-        {() => <ForgetCluster cluster={cluster} />}
-      </DialogButton>
-      <TargetButtons id={cluster.id} />
+      <MoreButtons>
+        <TargetButtons id={cluster.id} />
+        <SilenceButton alerts={[{ labels: { cluster: cluster.id } }]} label="silences.silence" />
+        <DialogButton label={t('forget.title')} title={t('forget.title')} shape="drawer">
+          {() => <ForgetCluster cluster={cluster} />}
+        </DialogButton>
+      </MoreButtons>
     </Actions>
   );
 };

@@ -15,7 +15,7 @@ const NAMED = 5;
 /** The worst come first. */
 const MAX_CLUSTERS = 6;
 
-export const AnswerMark = ({ answer }: Pick<StopAnswerDto, 'answer'>) => (
+const AnswerMark = ({ answer }: Pick<StopAnswerDto, 'answer'>) => (
   <Marked {...MARKS[answer]} word={useTranslations()(`stop.answer.${answer}`)} />
 );
 

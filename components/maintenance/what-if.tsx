@@ -2,6 +2,7 @@ import { useState } from 'react';
 
 import { useRights } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
+import { SideCard } from '#components/marks/side-card.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { NodeSelection, SelectorKind } from '#lib/model/clusters/selection.ts';
@@ -13,7 +14,7 @@ import { MaintenanceButton } from './begin.tsx';
 import { SelectionField } from './selection-field.tsx';
 import { useStopAnswer } from './use-current.ts';
 
-/** What is selected on the topology to see what its stop would do. Closed for a past time. */
+/** What is selected on a cluster's map to see what its stop would do. Closed for a past time. */
 export const useWhatIf = () => {
   const { isPast } = useInstant();
   const [chosen, select] = useState<NodeSelection | null>(null);
@@ -26,10 +27,8 @@ export const useWhatIf = () => {
     current,
     /** Including those of the selected places. */
     nodes: current?.data?.nodes ?? selection?.node ?? [],
-    toggle:
-      selection === null
-        ? undefined
-        : (kind: SelectorKind, name: string) => select(toggled(selection, kind, name)),
+    /** Opens it if it is closed. */
+    toggle: (kind: SelectorKind, name: string) => select(toggled(selection ?? NO_SELECTION, kind, name)),
   };
 };
 
@@ -60,27 +59,27 @@ export const WhatIfButton = ({
 export const WhatIfPanel = ({
   whatIf: { selection, select, current },
   cluster,
+  children,
 }: {
   whatIf: WhatIf;
   cluster: ClusterDto;
+  children: React.ReactNode;
 }) => {
   const t = useTranslations();
   const { mayChange } = useRights();
   if (selection === null) return null;
   const among = cluster.members.map(({ node }) => node);
   return (
-    <section
-      aria-label={t('stop.title')}
-      className="grid grid-cols-1 content-start gap-4 border-line-2 max-xl:mt-4 xl:w-[364px] xl:flex-none xl:border-l xl:pl-6"
-    >
+    <SideCard label={t('stop.title')} onClose={() => select(null)}>
       <p className="note">{t('stop.hint')}</p>
       <SelectionField {...{ among, selection }} onChange={select} />
-      <StopAnswer current={current} />
+      {current !== null && <StopAnswer current={current} />}
       {current !== null && mayChange([cluster.id]) && (
         <div>
           <MaintenanceButton among={among} initial={selection} />
         </div>
       )}
-    </section>
+      {children}
+    </SideCard>
   );
 };

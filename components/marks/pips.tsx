@@ -1,4 +1,5 @@
 import { useTranslations } from '#components/translations.tsx';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
@@ -26,9 +27,12 @@ const markOf = (voter: ClusterDto['summary']['voters'][number]): (typeof ORDER)[
 export const QuorumPips = ({
   voters,
   quorum: { quorumSize, rule, voters: total },
+  isLabeled = false,
 }: {
   voters: Readonly<ClusterDto['summary']['voters']>;
   quorum: Pick<NonNullable<ClusterDto['quorum']>, 'quorumSize' | 'rule' | 'voters'>;
+  /** Whether to say so if the voters are Sentinels: the tolerance beside them counts servers, too. */
+  isLabeled?: boolean;
 }) => {
   const t = useTranslations();
   const sorted = [
@@ -49,6 +53,7 @@ export const QuorumPips = ({
           {place === quorumSize - 1 && <span className="mx-0.5 h-5 w-0.5 bg-ink" />}
         </span>
       ))}
+      {isLabeled && QUORUM[rule].hasSentinels && <span className="note ml-1">{t('cluster.sentinels')}</span>}
     </span>
   );
 };

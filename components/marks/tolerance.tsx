@@ -6,26 +6,29 @@ import { rangeText } from '#lib/view/format/number.ts';
 export const Tolerance = ({
   quorum: { margin, voters },
   isSentence = false,
+  hasUnit = isSentence,
   testId = 'margin',
 }: {
   quorum: Pick<NonNullable<ClusterDto['quorum']>, 'margin' | 'voters'>;
   isSentence?: boolean;
+  hasUnit?: boolean;
   testId?: string;
 }) => {
   const t = useTranslations();
   if (margin.optimistic < 0)
     return (
       <b className="text-down-ink" data-testid={testId}>
-        {t(isSentence ? 'ui.needs-voters' : 'ui.needs', { count: -margin.optimistic })}
+        {t(hasUnit ? 'ui.needs-voters' : 'ui.needs', { count: -margin.optimistic })}
       </b>
     );
   // A group of two voters tolerates no failure by design.
   const isAtRisk = margin.pessimistic <= 0 && voters > 2;
+  const range = rangeText(margin.pessimistic, margin.optimistic);
   return (
     <>
       {isSentence && `${t('ui.survives')} `}
       <b className={isAtRisk ? 'text-suspect-ink' : ''} data-testid={testId}>
-        {rangeText(margin.pessimistic, margin.optimistic)}
+        {hasUnit ? t('cluster.failures', { range }) : range}
       </b>
     </>
   );

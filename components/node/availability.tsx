@@ -18,7 +18,16 @@ const EXPIRES_SOON_MS = 14 * DAY_MS;
 /** A restart of the monitor isn't worth a remark. */
 const WHOLE = 0.999;
 
-const Uptime = ({ of, changed }: { of: Subject; changed: unknown }) => {
+/** Facts for a `dl`. A period that a longer one would only repeat is left out. @param isBrief only the longest */
+export const Uptime = ({
+  of,
+  changed,
+  isBrief = false,
+}: {
+  of: Subject;
+  changed: unknown;
+  isBrief?: boolean;
+}) => {
   const t = useTranslations();
   const { text: at } = useInstant();
   const asked =
@@ -28,12 +37,13 @@ const Uptime = ({ of, changed }: { of: Subject; changed: unknown }) => {
   const { data, error, isLoading } = useLatest([asked], changed, () => getJson(asked), REFRESH_MS);
   if (data === undefined || isLoading || error !== undefined)
     return (
-      <Fact label={t('profile.uptime', { days: 1 })}>
-        {error === undefined ? <div className="skeleton h-10 w-24" /> : <Failure message={error.message} />}
+      <Fact label={t('profile.uptime', { days: 30 })}>
+        {error === undefined ? <div className="skeleton h-6 w-24" /> : <Failure message={error.message} />}
       </Fact>
     );
-  return data.periods.map(({ days, share, observedMs }) => (
-    <Fact key={days} label={t('profile.uptime', { days })}>
+  const periods = data.periods.filter(({ observedMs }, i) => observedMs !== data.periods[i + 1]?.observedMs);
+  return periods.slice(isBrief ? -1 : 0).map(({ days, share, observedMs }) => (
+    <Fact key={days} label={t('profile.uptime', { days })} className="flex flex-wrap items-baseline gap-x-2">
       {/* Rounded down: no outage reads as 100%. */}
       <b className="block text-18">
         {share === null ? '?' : t('embed.uptime.share', { percent: Math.floor(share * 10_000) / 100 })}

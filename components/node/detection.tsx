@@ -1,22 +1,12 @@
 import dynamic from 'next/dynamic';
-import { useState } from 'react';
 
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { Glyph, STATE_INK } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { Name } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useTranslations, WithinCluster } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
+import { useLang, useTranslations } from '#components/translations.tsx';
 import type { NodeDto } from '#lib/status/schema.ts';
-import { phiText } from '#lib/view/format/number.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
-import { naturally } from '#lib/model/strings/natural.ts';
-
-import { PhiChart } from './phi-chart.tsx';
-
-import { Hears } from './hears.tsx';
 
 const IntervalChart = dynamic(() => import('./interval-chart.tsx'), {
   ssr: false,
@@ -68,62 +58,6 @@ const Evidence = ({ node }: { node: NodeDto }) => {
       : 0;
   return (
     <div className="grid content-start gap-5">
-      <section>
-        <SectionHead title={t('ui.who-suspects')} />
-        <table className="grid-table">
-          <thead>
-            <tr>
-              <th scope="col">{t('ui.observer')}</th>
-              <th scope="col" className="num">
-                φ
-              </th>
-              <th scope="col" className="num">
-                {t('ui.silent')}
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {node.observers.map((observer) => (
-              <tr key={observer.monitor}>
-                <td>
-                  {observer.monitor}
-                  {observer.hears !== undefined && (
-                    <span className="ml-2">
-                      <Hears hears={observer.hears} />
-                    </span>
-                  )}
-                </td>
-                <td className="num">{phiText(observer.phi)}</td>
-                <td className="num">{spanOrUnknown(observer.silentMs, lang)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </section>
-      {node.heardBy.length > 0 && (
-        <section>
-          <SectionHead title={t('ui.heard-by')} />
-          <ul data-testid="heard-by">
-            {naturally(node.heardBy, (peer) => peer.node).map((peer) => (
-              <li
-                key={`${peer.cluster} ${peer.node}`}
-                className="flex min-h-7 items-center gap-2 border-b border-line"
-              >
-                <Glyph name={peer.up === true ? 'up' : peer.up === false ? 'down' : 'unknown'} />
-                <span className="min-w-0 [overflow-wrap:anywhere]">
-                  <WithinCluster id={peer.cluster} members={node.heardBy.map((each) => each.node)}>
-                    <Name kind="node" id={peer.node} />
-                  </WithinCluster>
-                </span>
-                <span className="ml-auto whitespace-nowrap text-ink-2">
-                  {t(peer.up === true ? 'ui.heard' : peer.up === false ? 'ui.not-heard' : 'ui.not-asked')}
-                  {peer.lastHeardMs !== null && ` ${spanOrUnknown(peer.lastHeardMs, lang)}`}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </section>
-      )}
       {isPast && lastProbe === null && node.state !== 'unknown' && (
         <section>
           <SectionHead title={t('ui.last-probe')} />
@@ -170,44 +104,22 @@ const Evidence = ({ node }: { node: NodeDto }) => {
 };
 
 /** The evidence for a node's state, and what the detector has learned. */
-export const Detection = ({ node, startsOpen = false }: { node: NodeDto; startsOpen?: boolean }) => {
+export const Detection = ({ node }: { node: NodeDto }) => {
   const t = useTranslations();
-  const { isPast } = useInstant();
-  const [isOpen, setOpen] = useState(startsOpen);
   return (
-    <details
-      className="border-t border-line-2 py-3"
-      open={isOpen}
-      onToggle={(event) => setOpen(event.currentTarget.open)}
-    >
-      <summary className="cursor-pointer text-ink-2">{t('profile.detection')}</summary>
-      {isOpen && (
-        <div className="mt-3 grid grid-cols-1 gap-8 xl:grid-cols-[400px_minmax(0,1fr)]">
-          <Evidence node={node} />
-          <div className="grid content-start gap-6">
-            <section>
-              <SectionHead title={t('ui.phi-chart')}>
-                <span className="ml-auto">
-                  <EmbedButton panel="suspicion" node={node.id} />
-                </span>
-                <b className={`${node.state === 'up' ? '' : STATE_INK[shownState(node)]}`}>
-                  {phiText(node.phi)}{' '}
-                  <span className="font-normal text-ink-3">/ {phiText(node.suspicion.downLimit)}</span>
-                </b>
-              </SectionHead>
-              <PhiChart node={node} />
-            </section>
-            {isPast ? (
-              <p className="note">{t('ui.time.phi-only')}</p>
-            ) : (
-              <section className="grid gap-6 lg:grid-cols-[minmax(0,1fr)_220px]">
-                <IntervalChart node={node} />
-                <Numbers node={node} />
-              </section>
-            )}
-          </div>
-        </div>
+    <div className="mb-6 grid grid-cols-1 gap-8 xl:grid-cols-[280px_minmax(0,1fr)]">
+      <Evidence node={node} />
+      {useInstant().isPast ? (
+        <p className="note">{t('ui.time.phi-only')}</p>
+      ) : (
+        <section className="grid grid-cols-1 items-start gap-6 lg:grid-cols-[minmax(0,1fr)_220px]">
+          <IntervalChart node={node} />
+          <Numbers node={node} />
+          <p className="text-ink-2">
+            {node.suspicion.explain.text} {node.suspicion.limitedBy?.text}
+          </p>
+        </section>
       )}
-    </details>
+    </div>
   );
 };

@@ -54,7 +54,13 @@ const IntervalChart = ({ node }: { node: NodeDto }) => {
                 stroke="var(--line-2)"
               />
               <YAxis tick={AXIS} stroke="none" />
-              <ReferenceLine y={node.suspicion.downLimit} stroke="var(--threshold)" strokeDasharray="4 3" />
+              {node.suspicion.limits && (
+                <ReferenceLine
+                  x={node.suspicion.limits.downMs}
+                  stroke="var(--threshold)"
+                  strokeDasharray="4 3"
+                />
+              )}
               {node.suspicion.silentMs !== null && (
                 <ReferenceLine x={node.suspicion.silentMs} stroke="var(--ink)" />
               )}

@@ -99,7 +99,7 @@ export const KeyCharts = ({ of }: { of: Subject }) => {
   if (data === undefined) return <LoadingChart error={error} className="my-3 h-48" />;
   return (
     <div
-      className="grid grid-cols-[repeat(auto-fit,minmax(min(100%,290px),1fr))] gap-x-8 gap-y-5 border-t border-line-2 py-3 xl:has-[>:nth-child(5)]:grid-cols-3"
+      className="grid grid-cols-[repeat(auto-fit,minmax(min(100%,290px),1fr))] gap-x-8 gap-y-5 pb-3 xl:has-[>:nth-child(5)]:grid-cols-3"
       data-testid="key-charts"
     >
       {data.charts.map((chart) => {

@@ -3,6 +3,7 @@
 import { useRef, useState } from 'react';
 
 import { useChecksByNode } from '#components/checks/use-checks.ts';
+import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
@@ -14,13 +15,15 @@ import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
+import { SuspicionExplanation } from '#components/suspicion/explanation.tsx';
+import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
-import type { NodeRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 import { nodesTitle } from '#lib/status/summaries/node.ts';
-import { phiText } from '#lib/view/format/number.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
 const PAGE = 50;
 
@@ -30,7 +33,7 @@ export const NodeList = () => {
   const translate = useTranslate();
   const nameOf = useNameOf();
   const checks = useChecksByNode();
-  const { since } = useTimes();
+  const { now, since } = useTimes();
   const snapshot = useSnapshot();
   const { nodes } = snapshot;
   const hostName = useHostNames();
@@ -62,7 +65,7 @@ export const NodeList = () => {
       <Headline>
         {translate(nodesTitle(all.filter((node) => node.state === 'up').length, all.length))}
       </Headline>
-      <div className="my-4 flex items-center gap-3">
+      <div className="my-4 flex flex-wrap items-center gap-3">
         <input
           className="select w-64"
           type="search"
@@ -75,15 +78,17 @@ export const NodeList = () => {
         <span className="note">
           {t('ui.of-count', { shown: Math.min(shown, found.length), count: found.length })}
         </span>
+        <SuspicionExplanation className="ml-auto" />
+        <EmbedButton panel="suspicion" />
       </div>
       <Table
         columns={[
           'ui.state',
           'ui.node',
-          ['ui.suspicion', 'wide num'],
+          ['ui.suspicion', 'sm:w-72'],
           ['ui.cluster', 'wide'],
           ['ui.place', 'wide'],
-          ['ui.since', 'num'],
+          ['ui.since', 'wide num'],
         ]}
       >
         {found.slice(0, shown).map((node) => (
@@ -100,8 +105,8 @@ export const NodeList = () => {
               )}
               <Flags flags={node.flags} />
             </td>
-            <td className="wide num">
-              <b>{phiText(node.phi)}</b> <span className="text-ink-3">/ {phiText(node.downLimit)}</span>
+            <td>
+              <SuspicionBar suspicion={suspicionOf(node, now)} />
             </td>
             <td className="wide wrap text-ink-2">
               {checks.has(node.id)
@@ -113,7 +118,7 @@ export const NodeList = () => {
                 .filter(Boolean)
                 .join(', ')}
             </td>
-            <td className="num text-ink-2">{shownState(node) !== 'degraded' && since(node.since)}</td>
+            <td className="wide num text-ink-2">{shownState(node) !== 'degraded' && since(node.since)}</td>
           </tr>
         ))}
       </Table>

@@ -3,6 +3,7 @@ import { toast } from 'sonner';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
+import { SectionHead } from '#components/marks/section-head.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { Failure, LoadingChart, useSubmit } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -76,19 +77,14 @@ const Limits = ({ cluster }: { cluster: string }) => {
   );
 };
 
-/** The choice of a limit of silence on the page of a cluster or job, folded. Past times have no record of gaps. */
+/** The choice of a limit of silence on the page of a cluster or job. Past times have no record of gaps. */
 export const ClusterSensitivity = ({ cluster }: { cluster: string }) => {
   const t = useTranslations();
-  const [isOpen, setOpen] = useState(false);
   if (useInstant().isPast) return null;
   return (
-    <details
-      className="mt-5 border-t border-line-2 pt-3"
-      open={isOpen}
-      onToggle={(event) => setOpen(event.currentTarget.open)}
-    >
-      <summary className="cursor-pointer text-ink-2">{t('sensitivity.title')}</summary>
-      <div className="mt-3 grid max-w-xl gap-3">{isOpen && <Limits key={cluster} cluster={cluster} />}</div>
-    </details>
+    <section className="grid max-w-xl grid-cols-1 gap-3">
+      <SectionHead title={t('sensitivity.title')} className="mb-0" />
+      <Limits key={cluster} cluster={cluster} />
+    </section>
   );
 };

@@ -1,4 +1,4 @@
-import { checkHref, hostHref, nodeHref, serviceHref, topologyHref } from '#components/shell/hrefs.ts';
+import { checkHref, clusterHref, hostHref, nodeHref, serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import {
@@ -42,7 +42,7 @@ export const SubjectName = ({
   return isLink ? (
     <Link
       {...own}
-      href={(isCheck ? checkHref : (HREFS[kind] ?? topologyHref))(id)}
+      href={(isCheck ? checkHref : (HREFS[kind] ?? clusterHref))(id)}
       className="quiet inline-block max-w-full"
     />
   ) : (

@@ -44,16 +44,12 @@ export const useCaption = ({ quorum, verdict }: ClusterDto): ((heading: Heading)
     }
     const { kind, name } = heading;
     const title = name === '' ? t('map.no-place', { kind }) : t(`place.${kind}`, { name });
-    const hasQuorum = quorum !== null && quorum.margin.optimistic >= 0 && verdict.level !== 'unknown';
-    const zone = kind === 'zone' && hasQuorum ? quorum.zones.find((each) => each.zone === name) : undefined;
     const place = name === '' ? undefined : ([kind, name] as const);
-    if (zone === undefined) return { title, place };
-    return {
-      title,
-      place,
-      note: t(zone.losesQuorum ? 'ui.zone-breaks' : 'ui.zone-holds'),
-      isWarning: zone.losesQuorum,
-    };
+    // Without a member to spare, this holds for every zone, and the verdict says so.
+    const hasSpare = quorum !== null && quorum.margin.pessimistic > 0 && verdict.level !== 'unknown';
+    const isVital =
+      kind === 'zone' && hasSpare && quorum.zones.some((each) => each.zone === name && each.losesQuorum);
+    return { title, place, ...(isVital && { note: t('ui.zone-breaks'), isWarning: true }) };
   };
 };
 
@@ -62,7 +58,6 @@ export const MapFrame = ({
   frame,
   caption,
   shortTitle,
-  hasNote,
   onPlace,
   children,
 }: {
@@ -70,7 +65,6 @@ export const MapFrame = ({
   caption: Caption | null;
   /** The title of the caption, shortened to fit. */
   shortTitle: string | undefined;
-  hasNote: boolean;
   onPlace: ((kind: PlaceKind, name: string) => void) | undefined;
   children: React.ReactNode;
 }) => {
@@ -88,11 +82,11 @@ export const MapFrame = ({
       />
       {caption !== null && (
         <div
-          className="absolute"
+          className="absolute flex flex-wrap gap-x-2 overflow-clip [overflow-clip-margin:4px] gap-y-2"
           style={styleOf(frame.caption)}
           title={[caption.title, caption.note].join('\n').trim()}
         >
-          <p className={`flex items-center gap-1.5 text-12 font-head ${side?.ink ?? ''}`}>
+          <p className={`flex max-w-full items-center gap-1.5 text-12 font-head ${side?.ink ?? ''}`}>
             {side !== undefined && <Glyph name={side.glyph} />}
             {onPlace === undefined || place === undefined ? (
               <span className="truncate" data-name={caption.title}>
@@ -101,7 +95,7 @@ export const MapFrame = ({
             ) : (
               <button
                 type="button"
-                className="truncate underline"
+                className="truncate hover:underline"
                 aria-label={caption.title}
                 data-name={caption.title}
                 onClick={() => onPlace(...place)}
@@ -110,7 +104,7 @@ export const MapFrame = ({
               </button>
             )}
           </p>
-          {hasNote && (
+          {caption.note !== undefined && (
             <p
               className={`truncate text-11 ${caption.isWarning === true ? 'text-suspect-ink' : 'text-ink-3'}`}
             >

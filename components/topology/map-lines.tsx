@@ -1,6 +1,7 @@
 import { useId } from 'react';
 
 import { GlyphAt } from '#components/marks/glyphs.tsx';
+import { SuspicionExplanation } from '#components/suspicion/explanation.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { Layout, Point } from '#lib/view/topology/layout.ts';
 import { LINK_KINDS } from '#lib/view/topology/links.ts';
@@ -10,8 +11,9 @@ import type { Curve } from '#lib/view/topology/route.ts';
 
 const STROKES = {
   peer: { stroke: 'var(--role-follower)', strokeWidth: 1 },
+  watches: { stroke: 'var(--role-follower)', strokeWidth: 1, strokeDasharray: '6 3' },
   unconfirmed: { stroke: 'var(--control)', strokeWidth: 1.5, strokeDasharray: '1.5 4' },
-  follows: { stroke: 'var(--st-ok)', strokeWidth: 1.75 },
+  follows: { stroke: 'var(--st-ok)', strokeWidth: 1.5 },
   lagging: { stroke: 'var(--st-suspect)', strokeWidth: 1.75, strokeDasharray: '10 3' },
   broken: { stroke: 'var(--st-down)', strokeWidth: 1.5, strokeDasharray: '5 3' },
 } as const satisfies Record<LinkKind, React.SVGProps<SVGPathElement>>;
@@ -50,7 +52,7 @@ export const MapLines = ({
     <svg className="pointer-events-none absolute inset-0 size-full" fill="none" aria-hidden="true">
       {LINK_KINDS.map((kind) => (
         <marker key={kind} id={id + kind} markerUnits="userSpaceOnUse" orient="auto" overflow="visible">
-          <path d="M2 0-6 4v-8z" fill={STROKES[kind].stroke} />
+          <path d="M1.5 0-6 3.5v-7z" fill={STROKES[kind].stroke} />
         </marker>
       ))}
       {layout.frames.slice(1, sides).map((frame) => (
@@ -75,13 +77,22 @@ export const MapLines = ({
   );
 };
 
-/** Explains the ring, and the kinds of lines that are in the picture. */
-export const MapLegend = ({ links }: { links: readonly Link[] }) => {
+const WHILE_DRAWN: Readonly<Record<LinkKind, string>> = {
+  peer: 'group-has-data-[link=peer]/map:flex',
+  watches: 'group-has-data-[link=watches]/map:flex',
+  unconfirmed: 'group-has-data-[link=unconfirmed]/map:flex',
+  follows: 'group-has-data-[link=follows]/map:flex',
+  lagging: 'group-has-data-[link=lagging]/map:flex',
+  broken: 'group-has-data-[link=broken]/map:flex',
+};
+
+/** Explains the ring, and the kinds of lines that are drawn anywhere in the `group/map` around it. */
+export const MapLegend = ({ children }: { children?: React.ReactNode }) => {
   const t = useTranslations();
   return (
-    <ul className="mt-3 flex flex-wrap gap-x-5 gap-y-1 text-12 text-ink-3">
-      {LINK_KINDS.filter((kind) => links.some((link) => link.kind === kind)).map((kind) => (
-        <li key={kind} className="flex items-center gap-1.5">
+    <ul className="mt-2 flex min-h-7 flex-wrap items-center gap-x-5 text-12 text-ink-3">
+      {LINK_KINDS.toReversed().map((kind) => (
+        <li key={kind} className={`hidden items-center gap-1.5 ${WHILE_DRAWN[kind]}`}>
           <svg width="24" height="4" aria-hidden="true">
             <path d="M0 2h24" {...STROKES[kind]} />
           </svg>
@@ -93,8 +104,9 @@ export const MapLegend = ({ links }: { links: readonly Link[] }) => {
           <circle cx="7" cy="7" r="6" stroke="var(--line-2)" />
           <path d="M7 1a6 6 0 0 1 4.2 10.2" stroke="var(--st-suspect)" />
         </svg>
-        {t('map.ring')}
+        <SuspicionExplanation />
       </li>
+      {children !== undefined && <li className="flex items-center gap-3 sm:ml-auto">{children}</li>}
     </ul>
   );
 };

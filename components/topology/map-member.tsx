@@ -1,10 +1,13 @@
 import { GlyphAt, STATE_INK } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { SuspicionRing } from '#components/suspicion/gauges.tsx';
+import { useTranslate, useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
-import type { ShownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
-import { bytesText, compactText, phiText } from '#lib/view/format/number.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
+import type { Suspicion } from '#lib/status/summaries/suspicion.ts';
+import { bytesText, compactText } from '#lib/view/format/number.ts';
+import { wholeSeconds } from '#lib/view/format/time.ts';
 import type { PlacedNode } from '#lib/view/topology/layout.ts';
 
 import { styleOf } from './map-frame.tsx';
@@ -15,18 +18,7 @@ interface Subject {
   readonly row: NodeRowDto | undefined;
 }
 
-const RING: Readonly<Record<ShownState, string>> = {
-  up: 'var(--st-ok)',
-  recovering: 'var(--st-ok)',
-  suspect: 'var(--st-suspect)',
-  down: 'var(--st-down)',
-  unknown: 'var(--st-unknown)',
-  degraded: 'var(--st-suspect)',
-  maintenance: 'var(--st-maint)',
-};
-
 const ALIGNMENT: Readonly<Record<PlacedNode['labelAt'], string>> = {
-  above: 'justify-end text-center',
   below: 'text-center',
   left: 'text-right',
   right: 'text-left',
@@ -45,52 +37,63 @@ const glyphOf = (subject: Subject): GlyphName => {
   return isCutOff(subject) && member.isMaintained !== true ? 'cut-off' : shownState(member);
 };
 
-/** The most important thing to say about a member, and its color. */
-const useNote = (subject: Subject): readonly [text: string, ink: string] => {
+type Line = readonly [text: string, ink?: string];
+
+/** A member's role, or its state if it isn't up. */
+const useStatus = ({ cluster, member, row }: Subject): Line => {
   const t = useTranslations();
-  const { cluster, member, row } = subject;
-  const { state, role, term, lag, agrees, isLagging } = member;
-  if (member.isMaintained === true) return [t('ui.state.maintenance'), STATE_INK.maintenance];
-  if (row?.flags.includes('withheld') === true) return [t('map.withheld'), 'text-suspect-ink'];
-  if (isCutOff(subject)) return [t('map.cut-off'), 'text-down-ink'];
+  const { role, nativeRole } = member;
+  const state = shownState(member);
+  if (state === 'down' && row !== undefined) {
+    const forMs = Math.max(1000, wholeSeconds(Date.parse(cluster.at) - Date.parse(row.since)));
+    return [t('map.down-for', { forMs: forMs < 60_000 ? forMs : forMs - (forMs % 60_000) }), STATE_INK.down];
+  }
   if (state !== 'up') return [t(`ui.state.${state}`), STATE_INK[state]];
-  if (onlyClaims(subject)) return [t('map.claims'), 'text-suspect-ink'];
-  if (role === 'leader')
-    return [term === null ? '' : t('ui.term-text', { term: `${term.kind} ${term.text}` }), ''];
-  if (agrees === false) return [t('map.disagrees'), 'text-suspect-ink'];
-  if (lag === null || (lag === 0 && agrees !== true)) return ['', ''];
-  if (lag === 0) return [t('map.in-sync'), 'text-ok-ink'];
-  const unit = cluster.commit?.unit ?? 'entry';
-  const amount = unit === 'byte' ? bytesText(lag) : compactText(lag);
-  return [t('map.behind', { amount }), isLagging === true ? 'text-suspect-ink' : ''];
+  if (cluster.leader === null && nativeRole !== null) return [nativeRole];
+  return [t(role === 'peer' ? 'ui.state.up' : `ui.role.${role}`), role === 'leader' ? 'text-ink' : ''];
 };
 
-/** A glyph in a ring, which fills as suspicion nears the limit. The ring of a member without a vote is dashed. */
-const Disc = ({ radius, ...subject }: Subject & { radius: number }) => {
+/** What else is wrong with a member; null: nothing. */
+const useTrouble = (subject: Subject, suspicion: Suspicion | undefined): Line | null => {
+  const t = useTranslations();
+  const translate = useTranslate();
   const { cluster, member, row } = subject;
+  const { state, lag, agrees, isLagging } = member;
+  if (member.isMaintained === true || state === 'down') return null;
+  if (row?.flags.includes('withheld') === true) return [t('map.withheld'), STATE_INK.suspect];
+  if (suspicion?.state === 'suspect') return [translate(suspicion.text), STATE_INK.suspect];
+  if (isCutOff(subject)) return [t('map.cut-off'), STATE_INK.down];
+  if (onlyClaims(subject)) return [t('map.claims'), STATE_INK.suspect];
+  if (agrees === false) return [t('map.disagrees'), STATE_INK.suspect];
+  if (isLagging !== true || lag === null) return null;
+  return [t('map.behind', { amount: lagText(cluster, lag) }), STATE_INK.suspect];
+};
+
+/** How far a member is behind, in the unit of its cluster's log. */
+export const lagText = ({ commit }: ClusterDto, lag: number): string =>
+  commit?.unit === 'byte' ? bytesText(lag) : compactText(lag);
+
+/** A glyph in a ring, which fills with suspicion. The ring of a member without a vote is dashed. */
+const Disc = ({
+  radius,
+  suspicion,
+  ...subject
+}: Subject & { radius: number; suspicion: Suspicion | undefined }) => {
+  const { cluster, member } = subject;
   const glyph = glyphOf(subject);
-  const share = member.state === 'down' ? 1 : Math.min(1, (member.phi ?? 0) / (row?.downLimit ?? Infinity));
   const hasNoVote = cluster.quorum !== null && ['learner', 'observer'].includes(member.membership);
-  const ring = { r: radius - 1.5, strokeWidth: radius / 9, pathLength: 100 };
-  const tint = RING[glyph === 'cut-off' ? 'down' : shownState(member)];
   return (
     <svg viewBox={`${-radius} ${-radius} ${2 * radius} ${2 * radius}`} fill="none" aria-hidden="true">
       <circle
-        {...ring}
+        r={radius - 1.5}
+        pathLength={100}
         fill="var(--ground)"
         stroke="var(--line-2)"
+        strokeWidth={2}
         strokeDasharray={hasNoVote ? '4 2.25' : undefined}
       />
-      <circle
-        {...ring}
-        stroke={RING[shownState(member)]}
-        strokeDasharray={`${100 * share} 100`}
-        transform="rotate(-90)"
-      />
-      <circle
-        r={radius * 0.76}
-        {...(glyph === 'leader' ? { fill: 'var(--role-leader)' } : { fill: tint, opacity: 0.14 })}
-      />
+      {suspicion !== undefined && <SuspicionRing suspicion={suspicion} radius={radius - 1.5} />}
+      {glyph === 'leader' && <circle r={radius - 5} fill="var(--role-leader)" />}
       <g className={glyph === 'leader' ? '[--ink:var(--on-leader)]' : undefined}>
         <GlyphAt name={glyph} x={0} y={0} size={radius * 0.8} />
       </g>
@@ -111,31 +114,31 @@ export const MapMember = ({
   place: PlacedNode;
   /** Shortened to fit. */
   name: string;
-  /** Its flags and location. */
+  /** What to say if nothing is wrong with it. */
   extra: string;
   isSelected: boolean | undefined;
   onSelect: ((node: string) => void) | undefined;
   onKeyDown: React.KeyboardEventHandler;
 }) => {
   const t = useTranslations();
-  const [note, ink] = useNote(subject);
   const { cluster, member, row } = subject;
+  const suspicion = row && suspicionOf(row, Date.parse(cluster.at));
+  const [status, statusInk = ''] = useStatus(subject);
+  const term = member.role === 'leader' && member.state === 'up' ? member.term : null;
+  const [note, ink = ''] = useTrouble(subject, suspicion) ?? [
+    term === null ? extra : t('ui.term-text', { term: `${term.kind} ${term.text}` }),
+  ];
   const { radius, label, labelAt } = place;
   const disc = { x: place.x - radius, y: place.y - radius, width: 2 * radius, height: 2 * radius };
-  const hasRole = member.role !== 'peer' && member.state !== 'down';
-  const role =
-    (cluster.leader === null ? member.nativeRole : null) ?? (hasRole ? t(`ui.role.${member.role}`) : '');
-  const phi = `φ ${phiText(member.phi)}`;
   const facts = new Set([
     row?.title ?? row?.name ?? member.node,
-    role,
-    phi,
     t(`ui.state.${member.state}`),
+    status,
     note,
     extra,
   ]);
   const summary = [...facts].filter(Boolean).join(', ');
-  const line = labelAt === 'above' || labelAt === 'below' ? 'block truncate' : 'ml-2 first:ml-0';
+  const line = labelAt === 'below' ? 'block truncate' : 'ml-2 first:ml-0';
   const Tag = onSelect === undefined ? 'div' : 'button';
   return (
     <Tag
@@ -147,20 +150,17 @@ export const MapMember = ({
       className={`absolute !rounded-full outline-offset-2 ${isSelected === true ? 'outline-2 outline-ink' : 'outline-line-2 enabled:hover:outline-2'}`}
       style={styleOf(disc)}
     >
-      <Disc {...subject} radius={radius} />
+      <Disc {...subject} {...{ radius, suspicion }} />
       <span
-        className={`absolute flex flex-col ${ALIGNMENT[labelAt]}`}
+        className={`absolute flex flex-col normal-nums ${ALIGNMENT[labelAt]}`}
         style={styleOf({ ...label, x: label.x - disc.x, y: label.y - disc.y })}
       >
         <b className="truncate text-13 font-head" data-name={row?.name}>
           {name}
         </b>
-        <span className="truncate text-12 text-ink-2">
-          <span className={line}>
-            {role} <span className="text-11 text-ink-3">{phi}</span>
-          </span>
+        <span className="truncate text-12 text-ink-3">
+          <span className={`${line} ${statusInk}`}>{status}</span>
           {note !== '' && <span className={`${line} ${ink}`}>{note}</span>}
-          {extra !== '' && <span className={`${line} text-11 text-ink-3`}>{extra}</span>}
         </span>
       </span>
     </Tag>

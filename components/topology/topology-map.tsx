@@ -1,14 +1,15 @@
 import { useWidth } from '#components/charts/use-width.ts';
 import { useNameOf, useTranslations, WithinCluster } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
-import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { nameLength, shortNames } from '#lib/model/strings/short-names.ts';
-import { groupsOf, notableOf, placeKindsOf } from '#lib/view/topology/groups.ts';
+import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
+import { groupsOf, notableOf, placeKindsOf, placeName } from '#lib/view/topology/groups.ts';
 import type { PlaceKind } from '#lib/view/topology/groups.ts';
 import { layoutMap, MIN_WIDTH } from '#lib/view/topology/layout.ts';
 import type { Layout } from '#lib/view/topology/layout.ts';
 import { linksOf } from '#lib/view/topology/links.ts';
 import { neighbour } from '#lib/view/topology/neighbour.ts';
+import { PLACE_GAP } from '#lib/view/topology/shared-columns.ts';
+import type { SharedColumns } from '#lib/view/topology/shared-columns.ts';
 import { sidesOf } from '#lib/view/topology/sides.ts';
 
 import { MapFrame, useCaption } from './map-frame.tsx';
@@ -18,8 +19,12 @@ import { MapMember } from './map-member.tsx';
 interface MapProps {
   readonly cluster: ClusterDto;
   readonly nodes: ReadonlyMap<string, NodeRowDto>;
-  /** Smaller, and without the legend and the members' locations. */
+  /** Smaller, and without the legend. */
   readonly compact?: boolean;
+  /** Places that are drawn behind it. A partition has its own frames, which cover them. */
+  readonly columns?: SharedColumns | undefined;
+  /** Stand beside the legend. */
+  readonly children?: React.ReactNode;
   /** Of more members, the least notable are only counted. */
   readonly maxMembers?: number;
   readonly edges?: 'abnormal' | 'all';
@@ -53,45 +58,40 @@ const Drawing = (props: MapProps & { width: number }) => {
   const captionOf = useCaption(cluster);
   const sides = sidesOf(cluster);
   const kinds = placeKindsOf(cluster.members, nodes);
-  const groupBy = sides.length > 0 ? undefined : (props.groupBy ?? kinds[0]);
+  const groupBy =
+    sides.length > 0
+      ? undefined
+      : (props.columns?.kind ?? kinds.find((kind) => kind === props.groupBy) ?? kinds[0]);
   const shown = notableOf(cluster.members, sides, maxMembers);
-  const groups = groupsOf(shown, nodes, sides, groupBy);
-  const captions = groups.map(({ heading, members: own }) => {
-    const caption = captionOf(heading);
-    // What its failure would do is no question anymore.
-    const hasFailed = caption?.place !== undefined && own.every((member) => shownState(member) === 'down');
-    return hasFailed ? { title: caption.title, place: caption.place } : caption;
-  });
-  const hasNotes = !compact && captions.some((caption) => caption?.note !== undefined);
+  const columns = sides.length > 0 ? undefined : props.columns;
+  const groups = groupsOf(shown, nodes, sides, groupBy, columns?.names);
+  const captions = groups.map(({ heading }) => (columns === undefined ? captionOf(heading) : null));
   const links = linksOf(cluster, sides, (node) => edges === 'all' || selected?.has(node) === true);
 
   const nameOf = (node: string): string => shownAs('node', nodes.get(node)?.name ?? node);
   const extraOf = (node: string): string => {
-    const row = nodes.get(node);
-    if (compact || row === undefined) return '';
-    const places = kinds.flatMap((kind) => {
-      const name = row.labels[kind];
-      if (kind === groupBy || name === undefined) return [];
-      return kind === 'host' ? shownAs(kind, name) : t(`place.${kind}`, { name });
+    const flags = (nodes.get(node)?.flags ?? []).filter(
+      (flag) => flag === 'restarted' || flag === 'unstable',
+    );
+    // The sides of a partition have taken the frames of the places.
+    const places = kinds.slice(0, sides.length > 0 ? 1 : 0).flatMap((kind) => {
+      const name = placeName(nodes, node, kind);
+      return name === '' ? [] : t(`place.${kind}`, { name });
     });
-    return [
-      ...row.flags.filter((flag) => flag !== 'maintenance').map((flag) => t(`ui.flag.${flag}`)),
-      ...places,
-    ].join(' · ');
+    return [...flags.map((flag) => t(`ui.flag.${flag}`)), ...places].join(' · ');
   };
   const names = cluster.members.map(({ node }) => nameOf(node));
   const charWidth = charWidthOf(names);
-  const gap = (sides.length > 0 ? 3 : 1) * (compact ? 8 : 12);
+  const gap = (sides.length > 0 ? 3 : 1) * PLACE_GAP;
   const layout = layoutMap(
-    groups.map(({ members }) => members.map(({ node, role }) => ({ id: node, leads: role === 'leader' }))),
+    groups.map(({ members }) => members.map(({ node }) => node)),
     {
       width,
       gap,
       nameWidth: charWidth * Math.max(...names.map(nameLength)),
-      detailLines: shown.some(({ node }) => extraOf(node) !== '') ? 3 : 2,
-      captionLines: Number(captions[0] !== null) + Number(hasNotes),
+      hasCaptions: captions[0] !== null,
       isLinked: cluster.protocol !== 'none' || links.length > 0,
-      isSplit: sides.length > 0,
+      slots: columns?.slots,
       isCompact: compact,
     },
   );
@@ -101,8 +101,28 @@ const Drawing = (props: MapProps & { width: number }) => {
     captions.flatMap((caption) => (caption?.place === undefined ? [] : caption.title)),
     Math.floor(Math.min(...layout.frames.map(({ caption }) => caption.width)) / CAPTION_CHAR_PX),
   );
-  const members = new Map(cluster.members.map((member) => [member.node, member]));
-  const hidden = members.size - shown.length;
+  const hidden = cluster.members.length - shown.length;
+  const places = new Map(layout.nodes.map((place) => [place.id, place]));
+  const drawn = groups.map(({ members }) =>
+    members.map((member) => {
+      const { node } = member;
+      const [place, row] = [places.get(node), nodes.get(node)];
+      return (
+        place && (
+          <MapMember
+            key={node}
+            {...{ cluster, place, row, onSelect }}
+            // The stream knows of a new state first.
+            member={{ ...member, state: row?.state ?? member.state }}
+            name={short.get(nameOf(node)) ?? node}
+            extra={extraOf(node)}
+            isSelected={selected?.has(node)}
+            onKeyDown={(event) => moveFocus(event, node, layout)}
+          />
+        )
+      );
+    }),
+  );
 
   return (
     <>
@@ -115,40 +135,26 @@ const Drawing = (props: MapProps & { width: number }) => {
         }
         data-testid="map"
         data-cuts={cluster.brokenLinks.map(({ from, to }) => `${from}>${to}`).join(' ')}
-        className="relative isolate"
+        className={`relative isolate ${columns === props.columns ? '' : 'bg-(--ground) shadow-[0_0_0_6px_var(--ground)]'}`}
         style={{ width, height: layout.height }}
       >
         <MapLines {...{ layout, links, gap }} sides={sides.length} />
-        {layout.frames.map((frame, i) => (
-          <MapFrame
-            key={i}
-            frame={frame}
-            caption={captions[i] ?? null}
-            shortTitle={placeTitles.get(captions[i]?.title ?? '')}
-            hasNote={hasNotes}
-            onPlace={props.onPlace}
-          >
-            {layout.nodes.map((place) => {
-              const { id } = place;
-              const member = members.get(id);
-              if (member === undefined || groups[i]?.members.includes(member) !== true) return null;
-              return (
-                <MapMember
-                  key={id}
-                  {...{ cluster, member, place, onSelect }}
-                  row={nodes.get(id)}
-                  name={short.get(nameOf(id)) ?? id}
-                  extra={extraOf(id)}
-                  isSelected={selected?.has(id)}
-                  onKeyDown={(event) => moveFocus(event, id, layout)}
-                />
-              );
-            })}
-          </MapFrame>
-        ))}
+        {columns !== undefined
+          ? drawn
+          : layout.frames.map((frame, i) => (
+              <MapFrame
+                key={i}
+                frame={frame}
+                caption={captions[i] ?? null}
+                shortTitle={placeTitles.get(captions[i]?.title ?? '')}
+                onPlace={props.onPlace}
+              >
+                {drawn[i]}
+              </MapFrame>
+            ))}
       </div>
       {hidden > 0 && <p className="note mt-2">{t('map.more', { count: hidden })}</p>}
-      {!compact && <MapLegend links={links} />}
+      {!compact && <MapLegend>{props.children}</MapLegend>}
     </>
   );
 };
@@ -157,7 +163,7 @@ const Drawing = (props: MapProps & { width: number }) => {
 export const TopologyMap = (props: MapProps) => {
   const [holder, width] = useWidth<HTMLDivElement>();
   return (
-    <div ref={holder} className="w-full overflow-x-clip">
+    <div ref={holder} className="group/map w-full overflow-x-clip">
       {width > 0 && props.cluster.members.length > 0 && (
         <WithinCluster id={props.cluster.id} members={props.cluster.members.map(({ node }) => node)}>
           <Drawing {...props} width={Math.max(MIN_WIDTH, width)} />

@@ -80,7 +80,7 @@ export const readPageTitle = async (kind: keyof Titles, id: string): Promise<str
 const MAX_FIRST_CLUSTERS = 100;
 
 /** All clusters, worst first; null: there are more than `limit`, or they can't be read. */
-export const readFirstClusters = async (lang: Lang, limit = Infinity): Promise<ClustersDto | null> => {
+const readFirstClusters = async (lang: Lang, limit: number): Promise<ClustersDto | null> => {
   if (!(await mayRead())) return null;
   try {
     return (await server().countClusters()) > limit ? null : await server().readClusters({ lang });

@@ -7,13 +7,14 @@ import { visible } from '#lib/messages/visible.ts';
 import { withOutages } from '#lib/model/clusters/availability.ts';
 import { namesWithin } from '#lib/model/clusters/member-name.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
-import type { Band, Tone } from '#lib/model/state-shapes.ts';
 import { alertMark, bandOf, levelBands, shapeOf } from '#lib/model/state-shapes.ts';
+import type { Band, Tone } from '#lib/model/state-shapes.ts';
 import type { Text } from '#lib/model/text.ts';
 import { namesBy } from '#lib/model/titles.ts';
 import type { NameOf } from '#lib/model/titles.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { alertRowName, shortWhere } from '#lib/status/summaries/alert-rows.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
 import { embedProblem } from '../api/options.ts';
 import { observedLevel } from '../api/panels.ts';
@@ -50,8 +51,6 @@ export interface Section {
 const MAX_ROWS = 24;
 
 const toneOf = (state: string): Tone => shapeOf(state).tone;
-const phiText = (phi: number | null): string => (phi === null ? '?' : phi >= 99 ? '> 99' : phi.toFixed(1));
-
 /** How the sections of one image write their texts. */
 interface Writer {
   (code: string, params?: Text['params'], nameOf?: NameOf): string;
@@ -188,12 +187,15 @@ const leaderSection = ({ headline, cluster, lanes }: EmbedOf<'leader'>, t: Write
 });
 
 const suspicionSection = ({ headline, nodes, node }: EmbedOf<'suspicion'>, t: Writer): Section => {
-  const rows = nodes.map(({ name, title = name, phi, downLimit, ...each }) => ({
-    tone: toneOf(shownState(each)),
-    name: title,
-    middle: t(`ui.state.${shownState(each)}`),
-    value: `φ ${phiText(phi)} / ${phiText(downLimit)}`,
-  }));
+  const rows = nodes.map((row) => {
+    const { state, text } = suspicionOf(row);
+    return {
+      tone: toneOf(state),
+      name: row.title ?? row.name,
+      middle: t(`ui.state.${state}`),
+      value: t(text.code, text.params),
+    };
+  });
   const section = { title: t('embed.suspicion'), ...said(headline, t), rows };
   if (node === null) return section;
   const top = Math.ceil(node.suspicion.downLimit * 1.2);

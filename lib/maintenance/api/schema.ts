@@ -49,6 +49,7 @@ export const RestartPlanSchema = z.object({
     .array(ClusterAnswerSchema.extend({ kind: z.enum(PLACE_LABELS), name: z.string() }))
     .nullable(),
 });
+export type RestartPlanDto = z.infer<typeof RestartPlanSchema>;
 
 export const SelectorSchema = z.array(LineSchema.min(1, 'a name is empty').max(300)).max(1000);
 const selector = SelectorSchema.default([]);

@@ -13,6 +13,13 @@ export const isUrgent = ({
 }: Pick<ClusterDto, 'verdict' | 'missingMembers'>): boolean =>
   stopsWrites(effectOf(verdict)) || effectOf(verdict) === 'hides' || missingMembers.length > 0;
 
+/** How many voters recognize the leader. One that is cut off may go on naming it, and doesn't count. */
+export const backersOf = ({ members, summary }: Pick<ClusterDto, 'members' | 'summary'>): number =>
+  summary.voters.filter(
+    ({ node, isCutOff }) =>
+      !isCutOff && members.some((member) => member.node === node && member.agrees === true),
+  ).length;
+
 /** Who leads, how many members agree and who disagrees. Empty without a leader. */
 export const leaderSentences = ({
   leader,
@@ -30,11 +37,6 @@ export const leaderSentences = ({
     voters.size === 0
   )
     return [];
-  // A voter that is cut off may go on naming the leader.
-  const cutOff = new Set(summary.voters.filter(({ isCutOff }) => isCutOff).map(({ node }) => node));
-  const backers = members.filter(
-    ({ node, agrees }) => agrees === true && voters.has(node) && !cutOff.has(node),
-  ).length;
   const disagree = members.filter((member) => member.agrees === false).map((member) => member.node);
   const term = leader.term === null ? null : `${leader.term.kind} ${leader.term.text}`;
   const rivals = leader.claims.map((claim) => claim.node);
@@ -46,7 +48,7 @@ export const leaderSentences = ({
             rule: quorum?.rule ?? 'majority',
             node: leader.node,
             term,
-            backers,
+            backers: backersOf({ members, summary }),
             voters: voters.size,
           }),
         ]),
@@ -57,13 +59,13 @@ export const leaderSentences = ({
 };
 
 /** Who leads while all is well. Otherwise what is wrong, and who leads after that. */
-export const consensusHeadline = (cluster: ClusterDto): Headline & { readonly isOfLeader: boolean } => {
+export const consensusHeadline = (cluster: ClusterDto): Headline => {
   const { level, summary, diagnosis } = cluster.verdict;
   const { title, cause, names } = summaryHeadline(level, summary);
   const sentences = leaderSentences(cluster);
   const [first, ...rest] = sentences;
   const common = { mark: level, names: [cluster.name, ...names, ...cluster.members.map(({ node }) => node)] };
   return level === 'healthy' && diagnosis === null && first !== undefined
-    ? { ...common, isOfLeader: true, title: first, cause: [...rest, ...cause] }
-    : { ...common, isOfLeader: false, title, cause: [...sentences, ...cause] };
+    ? { ...common, title: first, cause: [...rest, ...cause] }
+    : { ...common, title, cause: [...sentences, ...cause] };
 };

@@ -1,10 +1,12 @@
+import type { SummaryDto } from '#lib/events/api/schema.ts';
 import { message } from '#lib/messages/message.ts';
+import { partsOfList } from '#lib/messages/named.ts';
 import { hasCondition, shownState } from '#lib/model/clusters/shown.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { ClusterRowDto, NodeDto } from '#lib/status/schema.ts';
 
-import type { Headline } from './headline.ts';
 import { plainHeadline } from './headline.ts';
+import type { Headline } from './headline.ts';
 
 /** Summarizes a node's state and the reason for it in one sentence. */
 const nodeSentence = ({ name, state, flags, failure, suspicion, certainty }: NodeDto): Text => {
@@ -22,8 +24,11 @@ const nodeSentence = ({ name, state, flags, failure, suspicion, certainty }: Nod
       node: name,
       silentMs,
     });
-  if (state === 'suspect')
-    return message('ui.node.suspect', { node: name, silentMs, leftMs: suspicion.timeToDownMs ?? 0 });
+  if (state === 'suspect') {
+    const { limits, timeToDownMs } = suspicion;
+    const leftMs = limits === undefined ? (timeToDownMs ?? 0) : limits.downMs - silentMs;
+    return message(leftMs > 0 ? 'ui.node.suspect' : 'ui.node.overdue', { node: name, silentMs, leftMs });
+  }
   return message(`ui.node.${state}`, { node: name });
 };
 
@@ -39,6 +44,27 @@ export const nodeHeadline = (node: NodeDto, clusters: readonly ClusterRowDto[]):
         cutOffFrom,
       ])
     : plainHeadline(state, nodeSentence(node), [node.name]);
+};
+
+/** What the summaries of its clusters say about a node that isn't well. Their other faults are left out. */
+export const nodeSummary = (
+  node: Pick<NodeDto, 'id' | 'name'>,
+  clusters: readonly ClusterRowDto[],
+): Omit<SummaryDto, 'title'> => {
+  const summaries = clusters
+    .map(({ verdict }) => verdict.summary)
+    .filter(({ subjects }) => subjects.some(({ kind, id }) => kind === 'node' && id === node.id));
+  const namesIt = ({ params }: Text): boolean =>
+    Object.values(params).some((value) =>
+      partsOfList(String(value)).some((part) => part === node.id || part === node.name),
+    );
+  const { cause = [], next = null } = summaries.find((each) => each.cause.some(namesIt)) ?? {};
+  return {
+    impact: summaries.map(({ title }) => title),
+    cause: cause.filter(namesIt),
+    next: next !== null && namesIt(next) ? next : null,
+    subjects: summaries.flatMap(({ subjects }) => subjects),
+  };
 };
 
 /** What the list of nodes says first. */

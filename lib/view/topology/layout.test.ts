@@ -10,19 +10,16 @@ import { pointOn, routeOf } from './route.ts';
 
 const RUNS = { seed: 1, numRuns: 200 };
 
-const groupsUpTo = (maxLength: number) =>
-  fc
-    .array(fc.array(fc.nat(5), { minLength: 1, maxLength, size: 'max' }), { minLength: 1, maxLength: 4 })
-    .map((groups) => groups.map((dice, g) => dice.map((die, i) => ({ id: `${g}-${i}`, leads: die === 3 }))));
+const named = (count: number, group = 0) => Array.from({ length: count }, (_, i) => `${group}-${i}`);
+const groupsUpTo = (max: number) =>
+  fc.array(fc.integer({ min: 1, max }), { minLength: 1, maxLength: 4 }).map((sizes) => sizes.map(named));
 const anyGroups = fc.oneof(groupsUpTo(3), groupsUpTo(10));
 const anyOptions = fc.record({
   width: fc.integer({ min: MIN_WIDTH, max: 2400 }),
   nameWidth: fc.integer({ min: 16, max: 520 }),
-  detailLines: fc.constantFrom(2, 3),
-  captionLines: fc.nat(2),
+  hasCaptions: fc.boolean(),
   gap: fc.constantFrom(8, 36),
   isLinked: fc.boolean(),
-  isSplit: fc.boolean(),
   isCompact: fc.boolean(),
 });
 
@@ -64,14 +61,18 @@ test('no line crosses a text or a disc', () => {
     fc.property(anyGroups, anyOptions, anyLinks, (groups, options, links) => {
       const layout = layoutMap(groups, { ...options, isLinked: true });
       const { nodes } = layout;
-      const obstacles = [...textsOf(layout), ...nodes.map(discOf)];
       for (const [a, b, kind] of links) {
         const [from, to] = [nodes[a % nodes.length], nodes[b % nodes.length]];
         if (from === undefined || to === undefined || from === to) continue;
+        const obstacles = [
+          ...textsOf(layout),
+          ...nodes.filter((node) => node !== from && node !== to).map(discOf),
+        ];
         const points = routeOf(layout, from, to, kind).flatMap((curve) =>
-          Array.from({ length: 13 }, (_, i) => pointOn(curve, i / 12)),
+          Array.from({ length: 41 }, (_, i) => pointOn(curve, i / 40)),
         );
         for (const [i, p] of points.entries()) {
+          assert.ok([from, to].every(({ x, y, radius }) => Math.hypot(p.x - x, p.y - y) > radius));
           const q = points[i + 1] ?? p;
           const stroke = {
             x: Math.min(p.x, q.x) - 2,
@@ -92,25 +93,35 @@ test('no line crosses a text or a disc', () => {
 
 const PLAIN = {
   nameWidth: 48,
-  detailLines: 2,
-  captionLines: 0,
+  hasCaptions: false,
   gap: 12,
   isLinked: true,
-  isSplit: false,
   isCompact: false,
 };
-const led = (count: number) => [Array.from({ length: count }, (_, i) => ({ id: `n${i}`, leads: i === 1 }))];
 
-test('three members form a triangle with the leader on top, also on a phone', () => {
-  const [top, left, right] = layoutMap(led(3), { ...PLAIN, width: 358 }).nodes;
-  assert.ok(top !== undefined && left !== undefined && right !== undefined);
-  assert.deepEqual([top.id, top.x, left.y], ['n1', (left.x + right.x) / 2, right.y]);
-  assert.ok(top.y < left.y);
+test('the arcs of a leader at the edge have different heights, and begin at different points', () => {
+  const layout = layoutMap([named(5)], { ...PLAIN, width: 900 });
+  const [leader = assert.fail(), ...others] = layout.nodes;
+  const arcs = others.map((other) => routeOf(layout, leader, other, 'follows')[0]);
+  for (const [i, arc] of arcs.slice(1).entries()) {
+    const inner = arcs[i] ?? assert.fail();
+    assert.ok(pointOn(arc, 0.5).y < pointOn(inner, 0.5).y - 10);
+    assert.ok(arc[0].x < inner[0].x - 3);
+  }
+});
+
+test('maps that share their columns have the same frames, whatever members they have there', () => {
+  const framesOf = (sizes: number[]) =>
+    layoutMap(sizes.map(named), { ...PLAIN, width: 900, slots: [2, 2, 1] }).frames.map(({ x, width }) => [
+      x,
+      width,
+    ]);
+  assert.deepEqual(framesOf([1, 0, 1]), framesOf([2, 2, 1]));
 });
 
 test('reaches every node with the arrow keys and never leaves the map', () => {
   for (const width of [358, 700, 1300]) {
-    const { nodes } = layoutMap(led(9), { ...PLAIN, width });
+    const { nodes } = layoutMap([named(9)], { ...PLAIN, width });
     const reached = new Set([neighbour(nodes, null, 'ArrowDown')]);
     for (const id of reached)
       for (const key of ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight'])

@@ -1,6 +1,6 @@
 /**
- * Members stand on the two banks of a channel, with their texts facing away from it. Lines stay in the channel (see
- * `route.ts`), so none crosses a text. All lengths are CSS pixels.
+ * Members stand along a channel, with their texts facing away from it. Lines stay in the channel (see `route.ts`), so
+ * none crosses a text. No position depends on a role or a state. All lengths are CSS pixels.
  */
 
 export interface Point {
@@ -13,23 +13,21 @@ export interface Box extends Point {
 }
 
 /** Members that share a frame: a zone, a rack, a host, or a side of a partition. */
-export type Group = readonly { readonly id: string; readonly leads: boolean }[];
+export type Group = readonly string[];
 
 export interface LayoutOptions {
   /** At least `MIN_WIDTH`. */
   readonly width: number;
   /** What the widest name needs. */
   readonly nameWidth: number;
-  /** Lines of text under a member's name. */
-  readonly detailLines: number;
-  /** Lines of text at the top of a frame. */
-  readonly captionLines: number;
+  /** Whether frames have a line of text at their top. */
+  readonly hasCaptions: boolean;
   /** Between frames. */
   readonly gap: number;
   /** False: members never have links, and need no channel. */
   readonly isLinked: boolean;
-  /** Whether a leader leads only its own group, as in a partition. */
-  readonly isSplit: boolean;
+  /** For how many members each frame has room, where several maps share their columns. They must `fitAcross`. */
+  readonly slots?: readonly number[] | undefined;
   readonly isCompact: boolean;
 }
 
@@ -38,13 +36,13 @@ export interface PlacedNode extends Point {
   readonly id: string;
   readonly radius: number;
   readonly label: Box;
-  readonly labelAt: 'above' | 'below' | 'left' | 'right';
+  readonly labelAt: 'below' | 'left' | 'right';
 }
 
 export interface Layout {
   /** The axis along which the channel runs, and the frames follow each other. */
   readonly along: 'x' | 'y';
-  /** Where the middle of the channel is on the other axis. */
+  /** On the other axis: the top of the highest arc, or the middle of a vertical channel. */
   readonly channel: number;
   /** One for each group, in their order. */
   readonly frames: readonly (Box & { readonly caption: Box })[];
@@ -57,57 +55,57 @@ const LINE = 16;
 const NAME_LINE = 20;
 const PAD = 12;
 const LABEL_GAP = 8;
-const SLOT = { min: 96, forNames: 160, max: 340 };
+const SLOT = { min: 110, forNames: 140, max: 340 };
 const ROW = { height: 46, radius: 16, minWidth: 260 };
 
-/** Leaders stand above their followers. Equals share both banks, so that three form a triangle. */
-const banksOf = (group: Group, isShared: boolean): readonly [Group, Group] => {
-  const leaders = group.filter(({ leads }) => leads);
-  const upper = leaders.length > 0 || !isShared ? leaders : group.slice(0, Math.floor(group.length / 2));
-  return [upper, group.filter((member) => !upper.includes(member))];
-};
+const slotWidth = (slots: readonly number[], width: number, gap: number): number =>
+  (width - gap * (slots.length - 1)) / slots.reduce((sum, count) => sum + count, 0);
 
-/** Frames side by side; null if they don't fit. */
+/** Whether frames for so many members each have room side by side. */
+export const fitAcross = (slots: readonly number[], width: number, gap: number): boolean =>
+  slotWidth(slots, width, gap) >= SLOT.min;
+
+/** Frames side by side, with all members in one row; null if they don't fit. */
 const across = (groups: readonly Group[], options: LayoutOptions): Layout | null => {
-  const { width, nameWidth, detailLines, captionLines, gap, isLinked, isSplit, isCompact } = options;
-  const isShared = isLinked && (isSplit || !groups.flat().some(({ leads }) => leads));
-  const banks = groups.map((group) => banksOf(group, isShared));
-  const slotsOf = ([upper, lower]: readonly [Group, Group]): number =>
-    Math.max(1, upper.length, lower.length);
-  const slots = banks.reduce((sum, each) => sum + slotsOf(each), 0);
-  const slot = (width - gap * (groups.length - 1)) / slots;
-  if (slot < Math.max(SLOT.min, Math.min(nameWidth, SLOT.forNames))) return null;
-  if (captionLines > 1 && banks.some((each) => slotsOf(each) * slot < SLOT.forNames)) return null;
+  const { width, nameWidth, hasCaptions, gap, isLinked, isCompact } = options;
+  const slots = options.slots ?? groups.map(({ length }) => length);
+  const slot = slotWidth(slots, width, gap);
+  if (options.slots === undefined && slot < Math.max(SLOT.min, Math.min(nameWidth, SLOT.forNames)))
+    return null;
 
-  const radius = isCompact ? 19 : 28;
-  const labelHeight = NAME_LINE + detailLines * LINE;
-  const bankHeight = labelHeight + LABEL_GAP + 2 * radius;
-  const margin = isCompact ? LABEL_GAP : 2 * PAD;
-  const top = captionLines === 0 ? margin : PAD + captionLines * LINE + LABEL_GAP;
-  const channelTop = top + (banks.some(([upper]) => upper.length > 0) ? bankHeight : 0);
-  const depth = !isLinked || groups.flat().length < 2 ? 0 : isCompact ? 52 : 96;
-  const channelBottom = channelTop + depth;
-  const height = channelBottom + (banks.some(([, lower]) => lower.length > 0) ? bankHeight : 0) + margin;
+  const radius = isCompact ? 19 : 22;
+  const channel = PAD + (hasCaptions ? LINE + LABEL_GAP : 0);
+  const depth = isLinked ? Math.min(4, groups.flat().length - 1) * (isCompact ? 15 : 19) : 0;
+  const y = channel + depth + LABEL_GAP + radius;
+  const text = { y: y + radius + LABEL_GAP / 2, height: NAME_LINE + 2 * LINE };
+  const height = text.y + text.height + LABEL_GAP;
 
   const nodes: PlacedNode[] = [];
   let left = 0;
-  const frames = banks.map((both) => {
-    const frame = { x: left, y: 0, width: slotsOf(both) * slot, height };
+  const frames = groups.map((group, place) => {
+    const frame = { x: left, y: 0, width: (slots[place] ?? 0) * slot, height };
     left += frame.width + gap;
-    both.forEach((bank, isLower) => {
-      const step = Math.min(SLOT.max, frame.width / bank.length);
-      bank.forEach(({ id }, i) => {
-        const x = frame.x + frame.width / 2 + (i - (bank.length - 1) / 2) * step;
-        const y = isLower ? channelBottom + radius : channelTop - radius;
-        const labelTop = isLower ? y + radius + LABEL_GAP : top;
-        const label = { x: x - step / 2 + 3, y: labelTop, width: step - 6, height: labelHeight };
-        nodes.push({ id, x, y, radius, label, labelAt: isLower ? 'below' : 'above' });
+    const step = Math.min(SLOT.max, frame.width / group.length);
+    group.forEach((id, i) => {
+      const x = frame.x + frame.width / 2 + (i - (group.length - 1) / 2) * step;
+      nodes.push({
+        id,
+        x,
+        y,
+        radius,
+        label: { ...text, x: x - step / 2 + 1, width: step - 2 },
+        labelAt: 'below',
       });
     });
-    const caption = { x: frame.x + PAD, y: PAD, width: frame.width - 2 * PAD, height: captionLines * LINE };
+    const caption = {
+      x: frame.x + PAD,
+      y: PAD,
+      width: frame.width - 2 * PAD,
+      height: hasCaptions ? LINE : 0,
+    };
     return { ...frame, caption };
   });
-  return { along: 'x', channel: channelTop + depth / 2, frames, nodes, height };
+  return { along: 'x', channel, frames, nodes, height };
 };
 
 interface Column {
@@ -146,21 +144,25 @@ const columnsOf = ({
   };
 };
 
-/** Frames below each other, with their leaders first. */
+/** Frames below each other. */
 const down = (groups: readonly Group[], options: LayoutOptions): Layout => {
-  const { width, captionLines, gap } = options;
+  const { width, hasCaptions, gap } = options;
   const { channel, columns } = columnsOf(options);
   const { radius } = ROW;
   const indent = 2 * radius + LABEL_GAP;
   const nodes: PlacedNode[] = [];
   let top = 0;
   const frames = groups.map((group) => {
-    const caption = { x: columns[0].x, y: top + PAD, width: columns[0].width, height: captionLines * LINE };
-    const first = captionLines === 0 ? top + LABEL_GAP : caption.y + caption.height + 2;
+    const caption = {
+      x: columns[0].x,
+      y: top + PAD,
+      width: columns[0].width,
+      height: hasCaptions ? LINE : 0,
+    };
+    const first = hasCaptions ? caption.y + caption.height + 2 : top + LABEL_GAP;
     const rows = Math.ceil(group.length / columns.length);
-    const members = banksOf(group, false).flat();
     columns.forEach(({ labelAt, ...column }, place) =>
-      members.slice(place * rows, (place + 1) * rows).forEach(({ id }, row) => {
+      group.slice(place * rows, (place + 1) * rows).forEach((id, row) => {
         const x = column.x + (labelAt === 'right' ? radius : column.width - radius);
         const y = first + (row + 0.5) * ROW.height;
         const label = {

@@ -2,7 +2,7 @@ import { cutsOf } from './sides.ts';
 import type { Side, Wiring } from './sides.ts';
 
 /** In the order in which they are drawn. `unconfirmed`: the member isn't known to follow the leader. */
-export const LINK_KINDS = ['peer', 'unconfirmed', 'lagging', 'follows', 'broken'] as const;
+export const LINK_KINDS = ['peer', 'watches', 'unconfirmed', 'lagging', 'follows', 'broken'] as const;
 export type LinkKind = (typeof LINK_KINDS)[number];
 
 export interface Link {
@@ -13,7 +13,7 @@ export interface Link {
 }
 
 /** Among more members, all working links would hide the broken ones. */
-const MAX_MESH = 7;
+const MAX_MESH = 5;
 
 const pairOf = ({ from, to }: Pick<Link, 'from' | 'to'>): string => [from, to].sort().join(' ');
 
@@ -21,7 +21,9 @@ const leaderLinks = ({ members, leader }: Wiring): Link[] => {
   const leaders = new Set(members.filter(({ role }) => role === 'leader').map(({ node }) => node));
   const agreed = leader?.state === 'one' ? leader.node : null;
   return members.flatMap(({ node: to, role, leader: named, agrees, isLagging }): Link[] => {
-    if (leaders.has(to) || to === agreed || role === 'sentinel') return [];
+    if (leaders.has(to) || to === agreed) return [];
+    if (role === 'sentinel')
+      return named === null ? [] : [{ kind: 'watches', from: to, to: named, isDirected: false }];
     const from = agrees === true ? agreed : named !== agreed && leaders.has(named ?? '') ? named : null;
     if (from !== null)
       return [{ kind: isLagging === true ? 'lagging' : 'follows', from, to, isDirected: true }];
@@ -50,12 +52,17 @@ export const linksOf = (
     .filter(({ from, to }) => isMesh || showsPeers(from) || showsPeers(to))
     .map(({ from, to }): Link => ({ kind: 'peer', from, to, isDirected: false }));
   const lost = new Set(brokenLinks.map(({ from, to }) => `${from} ${to}`));
+  // Nobody hears a frozen member. Its ring says so, and broken links would blame the network.
+  const isSilent = (node: string): boolean =>
+    members.some(
+      (member) => member.node === node && (member.state === 'suspect' || member.state === 'down'),
+    ) && !peers.some(({ from, to, up }) => to === node && from !== node && up === true);
   const broken = brokenLinks
-    .filter(({ by }) => by === 'member')
+    .filter(({ by, from }) => by === 'member' && !isSilent(from))
     .map(({ from, to }): Link => ({ kind: 'broken', from, to, isDirected: !lost.has(`${to} ${from}`) }))
     .filter((link) => link.isDirected || !isAcross(link));
   const whole = [...working, ...leaderLinks(cluster)].filter(
-    (link) => !isCut(link.from, link.to) && !isAcross(link),
+    (link) => (link.kind === 'unconfirmed' || !isCut(link.from, link.to)) && !isAcross(link),
   );
   return [...new Map([...whole, ...broken].map((link) => [pairOf(link), link])).values()].sort(
     (a, b) => LINK_KINDS.indexOf(a.kind) - LINK_KINDS.indexOf(b.kind),

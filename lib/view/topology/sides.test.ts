@@ -86,6 +86,12 @@ test('replication is drawn only where a member is known to follow', () => {
   assert.equal(drawn(SPLIT), 'c>d follows, c>e follows');
 });
 
+test('a member that nobody hears has no broken links, unlike one that some still hear', () => {
+  const frozen = cluster('a', oneWay('e', 'abc'), { e: SILENT });
+  assert.equal(drawn(frozen), 'a-e unconfirmed, a>b follows, a>c follows, a>d follows');
+  assert.match(drawn({ ...frozen, peers: [{ from: 'd', to: 'e', up: true }] }), /e>a broken/);
+});
+
 test('a member on no side still has a frame', () => {
   const wiring = cluster(null, apart('ab', 'cd'), { e: SILENT });
   const groups = groupsOf(wiring.members, new Map(), sidesOf(wiring), 'zone');

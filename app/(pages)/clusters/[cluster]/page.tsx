@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 
-import { Consensus } from '#components/consensus/consensus.tsx';
+import { ClusterPage } from '#components/cluster/cluster-page.tsx';
 import { checkHref, withQuery } from '#components/shell/hrefs.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import { isKnownCluster, readNaming, readPageTitle } from '#lib/pages/page.ts';
@@ -19,5 +19,5 @@ export default async function ClusterRoute({ params, searchParams }: Props) {
   const { at } = query;
   if (checkIn(await readNaming(), id)?.url != null) redirect(withQuery(checkHref(id), query));
   if (!(await isKnownCluster(id, typeof at === 'string' ? at : null))) notFound();
-  return <Consensus id={id} />;
+  return <ClusterPage id={id} />;
 }

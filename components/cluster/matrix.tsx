@@ -1,13 +1,14 @@
 import { Marked, STATE_INK } from '#components/marks/glyphs.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { Hears } from '#components/node/hears.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import type { ClusterDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
+
+import { Hears } from './hears.tsx';
 
 const REFRESH_MS = 2000;
 

@@ -14,7 +14,7 @@ export const Basis = ({ cluster: { basis, verdict } }: { cluster: ClusterDto }) 
   const agoMs = Math.max(1000, wholeSeconds(now - (at === null ? now : Date.parse(at))));
   const isSaid = [verdict.sentence, verdict.why].some((each) => each?.params.error === error);
   return (
-    <p className="note col-start-2 mt-1 wrap-anywhere" data-testid="basis">
+    <p className="note wrap-anywhere" data-testid="basis">
       {t(`consensus.basis.${kind}`, { agoMs, tookMs: Math.ceil(durationMs ?? 0) })}
       {isPartial && ` ${t('consensus.basis.partial')}`}
       {everyMs !== undefined &&

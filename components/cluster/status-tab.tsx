@@ -71,7 +71,7 @@ export const StatusTab = ({
         <FleetSection
           cluster={cluster}
           isAlone
-          selection={{ selected: chosen?.id ?? null, onSelect: choose, picked: whatIf.nodes, onPick: pick }}
+          selection={{ selected: options.get('node'), onSelect: choose, picked: whatIf.nodes, onPick: pick }}
         >
           {card}
         </FleetSection>

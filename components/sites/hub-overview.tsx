@@ -3,6 +3,7 @@ import { useCritical } from '#components/alerts/use-critical.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { LEVELS_WORST_FIRST, Totals } from '#components/overview/counts.tsx';
 import { useHeadline } from '#components/overview/use-headline.ts';
+import { useKinds } from '#components/overview/use-kinds.ts';
 import { Verdict } from '#components/overview/verdict.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -54,7 +55,7 @@ const useSitesHeadline = (
 const HubVerdict = ({ data, clusters, services }: Own & { data: SitesDto | undefined }) => {
   const t = useTranslations();
   const between = useBetween();
-  const own = useHeadline(clusters);
+  const own = useHeadline(clusters, useKinds(undefined).hosts);
   const troubleText = useTroubleText();
   const { level, sentence, lede, isPlanned } = useSitesHeadline(data);
   const ofServices = services === undefined ? null : (troubleText(services, 1)?.headline ?? null);

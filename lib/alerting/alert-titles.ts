@@ -14,7 +14,7 @@ export interface Named {
 const hostTitle = ({ node, instance = node, host }: Labels, { naming, nodes }: Named): string | undefined => {
   const known = nodes.get(node ?? instance ?? '');
   const name = host ?? (known && placeOf(known).host) ?? hostNamed(instance ?? '');
-  return titleIn(naming.titles, 'host', name);
+  return titleIn(naming.titles, 'host', name) ?? titleIn(naming.titles, 'exporter', instance ?? '');
 };
 
 /** What people see instead of the value of a label; undefined: that value. */

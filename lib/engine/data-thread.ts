@@ -16,6 +16,7 @@ runThread<DataOptions, MainForData>((options, _signal, main, loopCounters) =>
     sites: () => main().sites(),
     troubles: () => main().troubles(),
     noteStoredUntil: (at) => main().noteStoredUntil(at),
+    noteHostNames: (names) => main().noteHostNames(names),
     flushKeys: () => main().flushKeys(),
     compare: (ruleFiles) => main().compare(ruleFiles),
     random: Math.random,

@@ -31,6 +31,8 @@ import { createInfrastructure } from '#lib/infrastructure/service/infrastructure
 import type { Advice } from '#lib/maintenance/service/advice.ts';
 import { runMaintenance } from '#lib/maintenance/service/loop.ts';
 import { createReservations } from '#lib/maintenance/service/reservations.ts';
+import type { HostNames } from '#lib/titles/host-names.ts';
+import { followHostNames } from '#lib/titles/service/follow-host-names.ts';
 import { machineReadings } from '#lib/query/machine-readings.ts';
 import { createPastService } from '#lib/metrics/service/past-numbers.ts';
 import { createSeriesReader } from '#lib/detection/from-series/readings.ts';
@@ -85,6 +87,7 @@ export interface MainForData {
   troubles(): readonly Trouble[];
   /** Takes the time of the newest event or sample that was found at the start; null: there is none. */
   noteStoredUntil(at: Ms | null): Promise<void>;
+  noteHostNames(names: HostNames): Promise<void>;
   /** Rejects unless the keys are stored. */
   flushKeys(): Promise<void>;
   /** Whether another replica has other rules or targets. */
@@ -106,6 +109,7 @@ interface Surroundings {
   readonly troubles: () => Promise<readonly Trouble[]>;
   readonly compare: MainForData['compare'];
   readonly noteStoredUntil: MainForData['noteStoredUntil'];
+  readonly noteHostNames: MainForData['noteHostNames'];
   readonly flushKeys: MainForData['flushKeys'];
   /** Whether the event loop of the main thread has run since the last call. */
   readonly hasMainRun: () => boolean;
@@ -381,6 +385,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         watch.run(signal),
         mesh.run(signal),
         runHostSeries(samples, nodeAppender(samples), scheduler, clock, events.projection, signal),
+        followHostNames(samples, scheduler, around, signal),
         followRules(alerting, storage, signal),
         compareFiles(alerting, storage, around, signal),
         runSelfAlerts(own, signal),

@@ -51,7 +51,7 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly config: () => Config;
   readonly discovered: () => Discovered;
   readonly start: TelemetryOptions['start'];
-  readonly titles: Pick<TitleStore, 'naming' | 'noteNodes'>;
+  readonly titles: Pick<TitleStore, 'naming' | 'noteNodes' | 'noteHostNames'>;
   readonly sites: MainForData['sites'];
   readonly replicas: Pick<MainForData, 'compare'> & Pick<MainForTelemetry, 'readReplicas'>;
   readonly senderCheck: Pick<MainForTelemetry, 'refusalOf'>;
@@ -131,6 +131,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     sites: options.sites,
     compare: options.replicas.compare,
     troubles: () => options.dataFolder.troubles.list(),
+    noteHostNames: async (names) => options.titles.noteHostNames(names),
     noteStoredUntil: async (at) => options.dataFolder.clockGuard.begin(at),
     flushKeys: () => objects.flush(),
   };

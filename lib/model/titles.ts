@@ -7,6 +7,9 @@ export const MAX_TITLE_LENGTH = 100;
 /** What people see instead of an id, by kind and id. Hosts are in lower case. The node of a check is named after it. */
 export type Titles = Readonly<Record<TitledKind | 'node', Readonly<Record<string, string>>>>;
 
+/** The titles, and what hosts call themselves by the `instance` of their node exporters. */
+export type AllTitles = Titles & { readonly exporter?: Readonly<Record<string, string>> | undefined };
+
 /** A check of one address. */
 export interface Check {
   /** Null while it is paused. */
@@ -17,7 +20,7 @@ export interface Check {
 
 /** How everything that is monitored is shown. */
 export interface Naming {
-  readonly titles: Titles;
+  readonly titles: AllTitles;
   /** By their ids. */
   readonly checks: Readonly<Record<string, Check>>;
 }
@@ -26,16 +29,17 @@ export const NO_TITLES: Titles = { cluster: {}, node: {}, host: {} };
 export const NO_NAMING: Naming = { titles: NO_TITLES, checks: {} };
 
 /** Host names ignore case. */
-export const titleKey = (kind: keyof Titles, id: string): string => (kind === 'host' ? id.toLowerCase() : id);
+export const titleKey = (kind: keyof AllTitles, id: string): string =>
+  kind === 'host' ? id.toLowerCase() : id;
 
 /** Undefined: it has none, and is shown by its id. */
-export const titleIn = (titles: Titles, kind: keyof Titles, id: string): string | undefined =>
-  Object.hasOwn(titles[kind], titleKey(kind, id)) ? titles[kind][titleKey(kind, id)] : undefined;
+export const titleIn = (titles: AllTitles, kind: keyof AllTitles, id: string): string | undefined =>
+  Object.hasOwn(titles[kind] ?? {}, titleKey(kind, id)) ? titles[kind]?.[titleKey(kind, id)] : undefined;
 
 export const checkIn = ({ checks }: Naming, id: string): Check | undefined =>
   Object.hasOwn(checks, id) ? checks[id] : undefined;
 
-/** What an id in a sentence stands for. The `subject` of an alert is a node or a cluster. */
+/** What an id in a sentence stands for. The `subject` of an alert is a node, a cluster or a node exporter. */
 export type NamedKind = keyof Titles | 'service' | 'subject';
 
 /** Returns the text that is shown for an id. */
@@ -43,9 +47,11 @@ export type NameOf = (kind: NamedKind, id: string) => string;
 
 /** Shows titles, and the ids of what has none. */
 export const namesBy =
-  (titles: Titles): NameOf =>
+  (titles: AllTitles): NameOf =>
   (kind, id) => {
     if (kind === 'service') return id;
     if (kind !== 'subject') return titleIn(titles, kind, id) ?? id;
-    return titleIn(titles, 'node', id) ?? titleIn(titles, 'cluster', id) ?? id;
+    return (
+      titleIn(titles, 'node', id) ?? titleIn(titles, 'cluster', id) ?? titleIn(titles, 'exporter', id) ?? id
+    );
   };

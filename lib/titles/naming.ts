@@ -1,7 +1,10 @@
 import type { JobNode } from '#lib/detection/job-nodes.ts';
 import { qualifiedName } from '#lib/detection/plan-jobs.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
+import { hostNamed } from '#lib/model/clusters/place.ts';
 import type { Check, Naming, TitledKind } from '#lib/model/titles.ts';
+
+import type { HostNames } from './host-names.ts';
 
 /** A title that a user gave. */
 export interface GivenTitle {
@@ -22,6 +25,7 @@ export const namingOf = (
   given: readonly GivenTitle[],
   nodes: readonly JobNode[],
   paused: readonly PausedCheck[],
+  hostNames: HostNames = new Map(),
 ): Naming => {
   const titlesOf = (wanted: TitledKind): Map<string, string> =>
     new Map(given.flatMap(({ kind, id, title }) => (kind === wanted ? [[id, title]] : [])));
@@ -39,11 +43,18 @@ export const namingOf = (
     // Its past incidents may have this id. The bare address may be another check's by now.
     ofNodes.set(toNodeId(qualifiedName(id, address)), ofClusters.get(id) ?? id);
   }
+  const ofHosts = titlesOf('host');
+  const ofExporters = Array.from(
+    hostNames,
+    ([instance, name]) =>
+      [instance, ofHosts.get(hostNamed(instance)) ?? ofHosts.get(name.toLowerCase()) ?? name] as const,
+  );
   return {
     titles: {
       cluster: Object.fromEntries(ofClusters),
       node: Object.fromEntries(ofNodes),
-      host: Object.fromEntries(titlesOf('host')),
+      host: Object.fromEntries(ofHosts),
+      ...(hostNames.size > 0 && { exporter: Object.fromEntries(ofExporters) }),
     },
     checks: Object.fromEntries(checks),
   };

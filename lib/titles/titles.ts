@@ -8,6 +8,7 @@ import { NO_NAMING, TITLED_KINDS, titleKey } from '#lib/model/titles.ts';
 import type { Naming, TitledKind } from '#lib/model/titles.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 
+import type { HostNames } from './host-names.ts';
 import { namingOf } from './naming.ts';
 import type { GivenTitle, PausedCheck } from './naming.ts';
 
@@ -32,9 +33,10 @@ export const openTitles = ({ objects, inFile, paused, onChange }: TitlesOptions)
     idOf: keyOf,
   });
   let nodes: readonly JobNode[] = [];
+  let hostNames: HostNames = new Map();
   let naming: Naming = NO_NAMING;
   const update = (): void => {
-    const next = namingOf([...stored.all(), ...inFile()], nodes, paused());
+    const next = namingOf([...stored.all(), ...inFile()], nodes, paused(), hostNames);
     if (isDeepStrictEqual(next, naming)) return;
     naming = next;
     onChange();
@@ -58,6 +60,11 @@ export const openTitles = ({ objects, inFile, paused, onChange }: TitlesOptions)
     /** Takes what the monitor reports after a new plan. */
     noteNodes: (reported: readonly JobNode[]): void => {
       nodes = reported;
+      update();
+    },
+    /** Takes the names that node exporters report. */
+    noteHostNames: (reported: HostNames): void => {
+      hostNames = reported;
       update();
     },
     /**

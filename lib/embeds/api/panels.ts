@@ -103,8 +103,14 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
     headline,
     criticalIds,
     kinds: {
-      clusters: healthyOfAll(kinds.clusters, criticalIds),
-      checks: healthyOfAll(kinds.checks, criticalIds),
+      clusters: healthyOfAll(
+        kinds.clusters.filter((each) => !kinds.hosts.includes(each)),
+        criticalIds,
+      ),
+      checks: healthyOfAll(
+        kinds.checks.filter((each) => !kinds.hosts.includes(each)),
+        criticalIds,
+      ),
     },
     counts,
     clusters: withStrips(clusters, lanes),

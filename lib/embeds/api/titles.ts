@@ -1,6 +1,6 @@
 import { partsOfList } from '#lib/messages/named.ts';
 import { titleIn, titleKey } from '#lib/model/titles.ts';
-import type { Titles } from '#lib/model/titles.ts';
+import type { AllTitles } from '#lib/model/titles.ts';
 
 import type { EmbedDto } from './schema.ts';
 
@@ -10,16 +10,22 @@ const textsIn = (value: unknown): string[] => {
 };
 
 /** The titles of what a panel names anyway. Its readers must not learn what else there is. */
-export const titlesOfPanel = (data: EmbedDto, all: Titles): Titles => {
+export const titlesOfPanel = (data: EmbedDto, all: AllTitles): AllTitles => {
   // The labels of queries are the user's own, and services have no titles.
   const texts = ['chart', 'dashboard', 'tile', 'services'].includes(data.panel) ? [] : textsIn(data);
   const ids = new Set([...new Set(texts)].flatMap(partsOfList).map((id) => id.replace(/^host /, '')));
-  const named = (kind: keyof Titles): Record<string, string> =>
+  const named = (kind: keyof AllTitles): Record<string, string> =>
     Object.fromEntries(
       [...ids].flatMap((id) => {
         const title = titleIn(all, kind, id);
         return title === undefined ? [] : [[titleKey(kind, id), title]];
       }),
     );
-  return { cluster: named('cluster'), node: named('node'), host: named('host') };
+  const exporter = named('exporter');
+  return {
+    cluster: named('cluster'),
+    node: named('node'),
+    host: named('host'),
+    ...(Object.keys(exporter).length > 0 && { exporter }),
+  };
 };

@@ -51,20 +51,22 @@ export const largestFleet = (clusters: readonly ClusterRowDto[]): ClusterRowDto 
 export interface Kinds {
   readonly clusters: readonly ClusterRowDto[];
   readonly checks: readonly ClusterRowDto[];
-  /** Jobs of node exporters, which the table of hosts stands for while nothing is wrong with them. */
+  /** Jobs of node exporters. While something is wrong with one, it also has a row among the others, but counts as hosts. */
   readonly hosts: readonly ClusterRowDto[];
 }
 
 /** @param exporters for each node that exports the metrics of a host, the id of its cluster */
 export const kindsOf = (all: readonly ClusterRowDto[], exporters: readonly string[]): Kinds => {
   const byCluster = Map.groupBy(exporters, (id) => id);
+  const isOfHosts = (cluster: ClusterRowDto): boolean =>
+    byCluster.get(cluster.id)?.length === sizeOf(cluster);
   const kinds = Object.groupBy(all, (cluster): keyof Kinds => {
     const { critical, warning } = cluster.summary.firing;
     const isCalm = !hasNews(cluster) && critical + warning === 0;
-    if (isCalm && byCluster.get(cluster.id)?.length === sizeOf(cluster)) return 'hosts';
+    if (isCalm && isOfHosts(cluster)) return 'hosts';
     return isCheck(cluster) ? 'checks' : 'clusters';
   });
-  return { clusters: [], checks: [], hosts: [], ...kinds };
+  return { clusters: [], checks: [], ...kinds, hosts: all.filter(isOfHosts) };
 };
 
 /**

@@ -14,6 +14,8 @@ export const TitlesSchema = z.object({
   node: byId,
   /** By their names in lower case. */
   host: byId,
+  /** What hosts are called, by the `instance` of their node exporters, if that is an IP address. */
+  exporter: byId.optional(),
 });
 
 export const NamingSchema = z.object({

@@ -62,7 +62,7 @@ test('an alert is acknowledged by the link in its message, handed over and silen
   await form.getByLabel('Your name').fill('Ann');
   await page.keyboard.press('Enter');
   await expect(row).toHaveAttribute('data-state', 'suppressed');
-  await expect(row).toContainText('silenced until');
+  await expect(row).toContainText('Ann silenced the alert until');
   const silences = page.getByTestId('silences');
   const active = silences.locator('[data-silence="active"]');
   await expect(active).toContainText('Ann: plumber is on the way');

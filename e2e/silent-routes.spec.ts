@@ -21,7 +21,7 @@ test('pages say when alerts reach nobody, once that is known', async ({ page, re
     const loaded = Promise.withResolvers<void>();
     await page.route('**/api/receivers?*', (route) => loaded.promise.then(() => route.continue()));
     await page.goto(`${product.url}/alerts`);
-    await expect(page.getByTestId('counts')).toBeVisible();
+    await expect(page.getByTestId('verdict')).toBeVisible();
     await expect(notice).toHaveCount(0);
     loaded.resolve();
     await expect(notice).toContainText('No receiver is set up');

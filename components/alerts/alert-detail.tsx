@@ -118,8 +118,11 @@ const Notifications = ({ alert }: { alert: AlertDto }) => {
   );
 };
 
-/** The details of one alert: its cause, labels, annotations, rule and recent transitions. */
-export const AlertDetail = ({ alert }: { alert: AlertDto }) => {
+/**
+ * The details of one alert: its cause, labels, annotations, rule and recent transitions.
+ * @param levels all alerts of its row, which are acknowledged together
+ */
+export const AlertDetail = ({ alert, levels }: { alert: AlertDto; levels: readonly AlertDto[] }) => {
   const t = useTranslations();
   return (
     <section
@@ -146,7 +149,7 @@ export const AlertDetail = ({ alert }: { alert: AlertDto }) => {
         </div>
       </div>
       <div className="flex flex-wrap gap-2">
-        <AcknowledgeButton alerts={[alert]} />
+        <AcknowledgeButton alerts={levels} />
         {alert.state !== 'suppressed' && <SilenceButton alerts={[alert]} label="silences.silence" />}
         <Runbook annotations={alert.annotations} />
         <RuleLink alert={alert} className="btn">

@@ -1,31 +1,41 @@
+import './alert-table.css';
+
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 
-import { TableHead } from '#components/marks/table-head.tsx';
+import { Segments } from '#components/marks/segments.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
-import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { Equal } from '#lib/status/summaries/alert-rows.ts';
 import { folded, foldKey } from '#lib/status/summaries/alert-rows.ts';
+import { alertSentence, watchedText } from '#lib/view/format/alert-sentence.ts';
 
-import { AcknowledgeButton, AcknowledgedBy } from './acknowledge.tsx';
-import { Elapsed, LastNotification, readingOf, whereOf } from './alert-cells.tsx';
+import { AcknowledgeButton } from './acknowledge.tsx';
+import { Elapsed } from './alert-cells.tsx';
 import { AlertDetail } from './alert-detail.tsx';
+import { Delivery, FiresIn, hasFailed } from './delivery.tsx';
 import { AlertMark } from './marks.tsx';
 import { useWhereOfAll } from './use-where.ts';
 
-const COLUMNS = 8;
+const COLUMNS = ['ui.state', 'alerts.alert', 'alerts.notification', 'ui.since'] as const;
+/** An alert that fires more often in a day is marked. */
+const CALM_FIRINGS = 3;
 
-/** Whether an alert's value only says yes, as in "1 == 1". */
-const isFlag = ({ limit, value }: AlertDto): boolean =>
-  (limit === null && value === 1) || limit === '== 1' || limit === '== 0';
+/** An alert, with those of the same series at other severities. */
+export type LeveledAlert = AlertDto & { readonly otherLevels: readonly AlertDto[] };
+
+export const levelsOf = (alert: LeveledAlert): AlertDto[] => [alert, ...alert.otherLevels];
 
 export interface AlertGroup {
   readonly id: string;
   /** Null if the list is not grouped. Equal alerts are then not folded. */
   readonly title: React.ReactNode;
-  readonly note: React.ReactNode;
-  readonly alerts: readonly AlertDto[];
+  /** Beside the title. */
+  readonly note?: React.ReactNode;
+  /** Below it. */
+  readonly lede?: React.ReactNode;
+  readonly alerts: readonly LeveledAlert[];
 }
 
 /** The IDs of the open alert and of the alerts whose explanation is visible. */
@@ -34,123 +44,131 @@ export interface Opened {
   readonly explained: ReadonlySet<string>;
   /** Whether other pages have more alerts. */
   readonly isPaged: boolean;
-  toggle(id: string): void;
+  readonly choose: (id: string | null) => void;
 }
 
-/** The name of an alert or of several equal ones, which shows or hides what belongs to it. */
-const Name = ({
+const useSentence = (alert: AlertDto): ReturnType<typeof alertSentence> =>
+  alertSentence(alert, useNameOf()('subject', alert.subject ?? ''), useTranslate(), useLang());
+
+/** The cells of one alert or of several equal ones. Its sentence is the button that opens it. */
+const Cells = ({
+  alert,
+  sentence,
   isOpen,
   className = '',
   children,
   ...button
-}: React.ComponentProps<'button'> & { isOpen: boolean }) => {
-  const Icon = isOpen ? ChevronDown : ChevronRight;
-  return (
-    <button
-      type="button"
-      className={`inline-flex items-center gap-1 text-left font-strong ${className}`}
-      aria-expanded={isOpen}
-      {...button}
-    >
-      {children}
-      <Icon size={12} strokeWidth={1.5} className="flex-none text-ink-3" aria-hidden="true" />
-    </button>
-  );
-};
-
-/** What a row shows: one alert, or several equal ones. */
-interface Shown {
-  readonly alert: AlertDto;
-  readonly where: string;
-  readonly value: string;
-  readonly fired24h: number;
-  /** Whether it fires more often than it should. */
-  readonly isRestless: boolean;
-  /** The alert whose last notification is shown. */
-  readonly notified: AlertDto;
-}
-
-const Cells = ({
-  shown: { alert, where, value, fired24h, isRestless, notified },
-  isFolded = false,
-  children,
-}: {
-  shown: Shown;
-  isFolded?: boolean;
-  /** The name of the row. */
-  children: React.ReactNode;
-}) => {
+}: React.ComponentProps<'button'> & { alert: AlertDto; sentence: string; isOpen: boolean }) => {
   const { clock } = useTimes();
-  const { limit } = readingOf(alert, useLang());
+  const Icon = isOpen ? ChevronDown : ChevronRight;
   return (
     <>
       <td>
         <AlertMark alert={alert} />
       </td>
-      <td className={isFolded ? 'wrap min-w-48 pl-4' : 'wrap min-w-48'}>{children}</td>
-      <td className="wrap">{where}</td>
-      <td className="num">{!isFlag(alert) && value}</td>
-      <td className="text-ink-2">{!isFlag(alert) && limit}</td>
       <td>
-        <span className="flex flex-wrap gap-x-2">
-          {clock(alert.since)}
-          <span className="text-ink-3">
-            <Elapsed alert={alert} />
-          </span>
-        </span>
+        <button
+          type="button"
+          className={`block min-h-6 w-full cursor-pointer text-left ${className}`}
+          aria-expanded={isOpen}
+          {...button}
+        >
+          <span className={alert.state === 'firing' ? 'font-strong' : 'text-ink-2'}>{sentence}</span>{' '}
+          <Icon size={12} strokeWidth={1.5} className="inline text-ink-3" aria-hidden="true" />
+          <span className="block text-12 text-ink-3">{children}</span>
+        </button>
       </td>
-      <td className={`num ${isRestless ? 'text-suspect-ink' : ''}`}>{fired24h}</td>
-      <td className="wrap pl-4">
-        <LastNotification alert={notified} />
+      <td className="text-12 text-ink-2" data-testid="delivery">
+        <Delivery alert={alert} />
+      </td>
+      <td className="text-12 whitespace-nowrap">
+        <Elapsed alert={alert} />
+        <time className="block text-ink-3" dateTime={alert.since}>
+          {clock(alert.since)}
+        </time>
       </td>
     </>
   );
 };
 
-interface RowProps {
-  readonly alert: AlertDto;
-  readonly opened: Opened;
-  /** Whether the row belongs to a folded row above it. */
-  readonly isFolded?: boolean;
-}
+const OtherLevel = ({ alert }: { alert: AlertDto }) => {
+  const t = useTranslations();
+  const { clock } = useTimes();
+  const level = t(`alerts.${alert.severity}`);
+  if (alert.state === 'pending')
+    return (
+      <>
+        {level} <FiresIn alert={alert} />
+      </>
+    );
+  return alert.state === 'resolved'
+    ? `${level} ${t('alerts.resolved')}`
+    : t('alerts.level-since', { level, time: clock(alert.since) });
+};
 
-const Row = ({ alert, opened, isFolded = false }: RowProps) => {
-  const { id, state, fired24h } = alert;
-  const isOpen = opened.open === id;
-  const isExplained = !isOpen && opened.explained.has(id);
-  const muted = state === 'suppressed' || state === 'resolved' ? 'text-ink-3' : '';
-  const shown: Shown = {
-    alert,
-    where: useNameOf()('subject', whereOf(alert)),
-    value: readingOf(alert, useLang()).value,
-    fired24h,
-    isRestless: fired24h > 3,
-    notified: alert,
-  };
+const FACT = "not-first:before:mx-1.5 not-first:before:content-['·']";
+
+/** @param isFolded whether the row belongs to a folded row above it */
+const Row = ({
+  alert,
+  opened,
+  isFolded = false,
+}: {
+  alert: LeveledAlert;
+  opened: Opened;
+  isFolded?: boolean;
+}) => {
+  const t = useTranslations();
+  const { id, state, fired24h, otherLevels } = alert;
+  const { sentence, facts } = useSentence(alert);
+  const levels = new Map(levelsOf(alert).map((level) => [level.id, level]));
+  const open = levels.get(opened.open ?? '');
   return (
     <>
-      <tr
-        className={`pick ${isOpen || isExplained ? 'has-why' : ''} ${muted}`}
-        data-row={id}
-        data-state={state}
-      >
-        <Cells shown={shown} isFolded={isFolded}>
-          <Name isOpen={isOpen} data-alert={id} onClick={() => opened.toggle(id)}>
-            {alert.rule}
-          </Name>
+      <tr className="entry" data-row={id} data-state={state}>
+        <Cells
+          alert={alert}
+          sentence={sentence}
+          isOpen={open !== undefined}
+          className={isFolded ? 'pl-4' : ''}
+          data-alert={id}
+          onClick={() => opened.choose(open === undefined ? id : null)}
+        >
+          {facts.map((fact, i) => (
+            <span key={i} className={FACT}>
+              {fact}
+            </span>
+          ))}
+          {otherLevels.map((level) => (
+            <span key={level.id} className={FACT}>
+              <OtherLevel alert={level} />
+            </span>
+          ))}
+          {fired24h > 1 && (
+            <span className={`${FACT} ${fired24h > CALM_FIRINGS ? 'text-suspect-ink' : ''}`}>
+              {t('alerts.fired-times', { count: fired24h })}
+            </span>
+          )}
         </Cells>
       </tr>
-      {isExplained && (
-        <tr className="why" data-testid="explain">
-          <td colSpan={COLUMNS} className="pl-[118px]">
-            {alert.explain.text}
-          </td>
+      {open === undefined && opened.explained.has(id) && (
+        <tr className="below text-12 text-ink-2" data-testid="explain">
+          <td colSpan={COLUMNS.length}>{alert.explain.text}</td>
         </tr>
       )}
-      {isOpen && (
-        <tr>
-          <td colSpan={COLUMNS} className="pl-[118px]">
-            <AlertDetail alert={alert} />
+      {open !== undefined && (
+        <tr className="below">
+          <td colSpan={COLUMNS.length}>
+            {levels.size > 1 && (
+              <Segments
+                label={t('ui.rules.severity')}
+                values={[...levels.keys()]}
+                chosen={open.id}
+                choose={opened.choose}
+                textOf={(each) => t(`alerts.${(levels.get(each) ?? alert).severity}`)}
+              />
+            )}
+            <AlertDetail alert={open} levels={levelsOf(alert)} />
           </td>
         </tr>
       )}
@@ -158,199 +176,99 @@ const Row = ({ alert, opened, isFolded = false }: RowProps) => {
   );
 };
 
-interface FoldProps {
-  readonly alerts: Equal;
-  readonly opened: Opened;
-}
-
-/** The summary of equal alerts in one row, its name, and whether the alerts below it are visible. */
-const useFold = ({ alerts, opened }: FoldProps) => {
+/** Equal alerts in one row that can be expanded. */
+const FoldedRow = ({ alerts, opened }: { alerts: Equal<LeveledAlert>; opened: Opened }) => {
   const t = useTranslations();
   const [isUnfolded, setUnfolded] = useState(false);
-  const whereOfAll = useWhereOfAll();
   const [first] = alerts;
-  const since = alerts.map((alert) => alert.since).toSorted()[0] ?? '';
-  const lang = useLang();
-  const values = new Set(alerts.map((alert) => readingOf(alert, lang).value));
+  const where = useWhereOfAll()(alerts);
+  const what = watchedText(first, useTranslate());
+  const { sentence } = useSentence(first);
   const title = t(opened.isPaged ? 'alerts.times.page' : 'alerts.times', {
     rule: first.rule,
     count: alerts.length,
   });
-  const isOpen = isUnfolded || alerts.some(({ id }) => id === opened.open);
-  const shown: Shown = {
-    alert: { ...first, since },
-    where: whereOfAll(alerts),
-    value: values.size === 1 ? readingOf(first, lang).value : '',
-    fired24h: alerts.reduce((sum, { fired24h }) => sum + fired24h, 0),
-    isRestless: false,
-    // A failed notification comes first, since the user must know about it.
-    notified:
-      alerts.find(({ notification }) => notification?.state === 'failed') ??
-      alerts.find(({ notification }) => notification !== null) ??
-      first,
+  const isOpen = isUnfolded || alerts.flatMap(levelsOf).some(({ id }) => id === opened.open);
+  // One message that arrived mustn't hide those that didn't.
+  const worst =
+    alerts.find(hasFailed) ??
+    alerts.find(({ deliveries = [] }) => deliveries[0]?.state === 'unsent') ??
+    first;
+  const shown = {
+    ...worst,
+    since: alerts.map(({ since }) => since).toSorted()[0] ?? first.since,
+    acknowledgement: alerts.every((each) => each.acknowledgement !== null) ? worst.acknowledgement : null,
   };
-  const name = (
-    <Name
-      isOpen={isOpen}
-      className="max-sm:min-h-11"
-      data-fold={title}
-      onClick={() => setUnfolded(!isUnfolded)}
-    >
-      {title}
-    </Name>
-  );
-  return { shown, name, isOpen };
-};
-
-/** Equal alerts in one row that can be expanded. */
-const FoldedRow = (props: FoldProps) => {
-  const { shown, name, isOpen } = useFold(props);
-  const { alerts, opened } = props;
   return (
     <>
-      <tr
-        className={`pick ${shown.alert.state === 'suppressed' ? 'text-ink-3' : ''}`}
-        data-folded={alerts.length}
-      >
-        <Cells shown={shown}>{name}</Cells>
+      <tr className="entry" data-folded={alerts.length}>
+        <Cells
+          alert={shown}
+          sentence={
+            what === null
+              ? t('alerts.and-more', { sentence, count: alerts.length - 1 })
+              : t('alerts.several', { rule: first.rule, what, count: alerts.length })
+          }
+          isOpen={isOpen}
+          data-fold={title}
+          onClick={() => setUnfolded(!isUnfolded)}
+        >
+          {title} · {where}
+        </Cells>
       </tr>
       {isOpen && alerts.map((alert) => <Row key={alert.id} alert={alert} opened={opened} isFolded />)}
     </>
   );
 };
 
-const FoldedPhone = (props: FoldProps) => {
-  const { clock } = useTimes();
-  const { shown, name, isOpen } = useFold(props);
-  return (
-    <>
-      <li className="grid min-h-13 grid-cols-[96px_minmax(0,1fr)] items-center gap-x-2 gap-y-0.5 border-t border-line py-2">
-        <AlertMark alert={shown.alert} />
-        {name}
-        <span className="col-start-2 text-12 text-ink-3">
-          {shown.where} · {clock(shown.alert.since)}
-        </span>
-      </li>
-      {isOpen && props.alerts.map((alert) => <Phone key={alert.id} alert={alert} opened={props.opened} />)}
-    </>
-  );
-};
+const Heading = ({ title, note, lede, alerts }: Omit<AlertGroup, 'id'>) => (
+  <div className="flex items-center gap-3">
+    <div className="min-w-0 flex-1">
+      <span className="mr-2 font-head">{title}</span>{' '}
+      <span className="inline-block text-12 text-ink-2">{note}</span>
+      <div className="text-12 text-ink-2">{lede}</div>
+    </div>
+    <span className="wide flex-none">
+      <AcknowledgeButton alerts={alerts.flatMap(levelsOf)} />
+    </span>
+  </div>
+);
 
-const Phone = ({ alert, opened }: RowProps) => {
-  const { clock } = useTimes();
-  const isOpen = opened.open === alert.id;
-  const { value, limit } = readingOf(alert, useLang());
-  return (
-    <li
-      className="grid min-h-13 grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 gap-y-0.5 border-t border-line py-2"
-      data-row={alert.id}
-      data-state={alert.state}
-    >
-      <AlertMark alert={alert} />
-      <button
-        type="button"
-        className="flex min-h-11 min-w-0 items-center text-left font-strong"
-        aria-expanded={isOpen}
-        data-alert={alert.id}
-        onClick={() => opened.toggle(alert.id)}
-      >
-        <span className="truncate">{alert.rule}</span>
-      </button>
-      <span className="text-right">
-        {!isFlag(alert) && (
-          <>
-            {value} <span className="text-ink-3">{limit}</span>
-          </>
-        )}
-      </span>
-      <span className="col-span-2 col-start-2 text-12 text-ink-3">
-        {useNameOf()('subject', whereOf(alert))} · {clock(alert.since)} · <Elapsed alert={alert} />
-        {alert.acknowledgement !== null && (
-          <>
-            {' · '}
-            <AcknowledgedBy acknowledgement={alert.acknowledgement} />
-          </>
-        )}
-      </span>
-      {(isOpen || opened.explained.has(alert.id)) && (
-        <div className="col-span-3 text-12">
-          {isOpen ? <AlertDetail alert={alert} /> : alert.explain.text}
-        </div>
-      )}
-    </li>
-  );
-};
-
-/** The entries of a group, with equal alerts in one of them. */
-const entriesOf = (
-  { title, alerts }: AlertGroup,
-  opened: Opened,
-  One: React.ComponentType<RowProps>,
-  Several: React.ComponentType<FoldProps>,
-) =>
-  (title === null ? alerts.map((alert): Equal => [alert]) : folded(alerts)).map((equal) => {
-    const [alert] = equal;
-    return equal.length === 1 ? (
-      <One key={alert.id} alert={alert} opened={opened} />
-    ) : (
-      <Several key={foldKey(alert)} alerts={equal} opened={opened} />
-    );
-  });
-
-/** Alerts by group, as a table or, on narrow screens, in two lines each. */
+/** Alerts by group, each as its sentence. */
 export const AlertTable = ({ groups, opened }: { groups: readonly AlertGroup[]; opened: Opened }) => {
   const t = useTranslations();
   return (
-    <>
-      <div className="wide scroll-x" role="group" aria-label={t('alerts.title')} tabIndex={0}>
-        <table className="grid-table dense" data-testid="alerts">
-          <TableHead
-            columns={[
-              ['ui.state', 'w-[118px]'],
-              'alerts.alert',
-              'alerts.where',
-              ['alerts.value', 'num'],
-              'alerts.limit',
-              'ui.since',
-              ['alerts.fired-24h', 'num'],
-              ['alerts.notification', 'pl-4'],
-            ]}
-          />
-          {groups.map((group) => (
-            <tbody key={group.id} data-group={group.id}>
-              {group.title !== null && (
-                <tr className="group">
-                  <th scope="rowgroup" colSpan={COLUMNS}>
-                    <div className="flex items-center gap-3">
-                      {group.title}
-                      <span className="max-w-[60%] flex-none text-12 font-normal text-ink-2">
-                        {group.note}
-                      </span>
-                      <span className="ml-auto font-normal">
-                        <AcknowledgeButton alerts={group.alerts} />
-                      </span>
-                    </div>
-                  </th>
-                </tr>
-              )}
-              {entriesOf(group, opened, Row, FoldedRow)}
-            </tbody>
-          ))}
-        </table>
-      </div>
-      <div className="phone">
-        {groups.map((group) => (
-          <section key={group.id} className="border-t border-line-2 pt-3">
-            {group.title !== null && (
-              <>
-                <h2 className="font-head">{group.title}</h2>
-                <p className="pb-2 text-12 text-ink-2">{group.note}</p>
-              </>
+    <div className="relative">
+      <table className="alert-table" aria-label={t('alerts.title')} data-testid="alerts">
+        <thead className="sr-only">
+          <tr>
+            {COLUMNS.map((code) => (
+              <th key={code} scope="col" className="sr-only p-0!">
+                {t(code)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {groups.map(({ id, title, note, lede, alerts }) => (
+          <tbody key={id} data-group={id}>
+            {title !== null && (
+              <tr className="group">
+                <th scope="rowgroup" colSpan={COLUMNS.length}>
+                  <Heading {...{ title, note, lede, alerts }} />
+                </th>
+              </tr>
             )}
-            <ul>{entriesOf(group, opened, Phone, FoldedPhone)}</ul>
-          </section>
+            {(title === null ? alerts.map((alert): Equal<LeveledAlert> => [alert]) : folded(alerts)).map(
+              (equal) =>
+                equal.length === 1 ? (
+                  <Row key={equal[0].id} alert={equal[0]} opened={opened} />
+                ) : (
+                  <FoldedRow key={foldKey(equal[0])} alerts={equal} opened={opened} />
+                ),
+            )}
+          </tbody>
         ))}
-      </div>
-    </>
+      </table>
+    </div>
   );
 };

@@ -6,6 +6,7 @@ import { LanesChart } from '#components/charts/lanes/lanes-chart.tsx';
 import { Legend, LegendItem } from '#components/charts/legend.tsx';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { useEventLog } from '#components/charts/use-event-log.ts';
+import { useWidth } from '#components/charts/use-width.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
@@ -28,19 +29,21 @@ import {
   alertRow,
   alertRowName,
   alertRows,
+  lanesByLevel,
   shortWhere,
 } from '#lib/status/summaries/alert-rows.ts';
 
 const MARK_KINDS = ['leader.elected', 'fault.injected', 'fault.healed', 'deploy', 'annotation'] as const;
 const STATES = ['pending', 'critical', 'warning', 'suppressed'] as const;
 const MARKS = [
-  ['leader', 'alerts.election'],
-  ['fault', 'alerts.fault'],
-  ['deploy', 'alerts.deploy'],
-  ['note', 'alerts.note'],
+  ['leader', 'alerts.election', 'leader.'],
+  ['fault', 'alerts.fault', 'fault.'],
+  ['deploy', 'alerts.deploy', 'deploy'],
+  ['note', 'alerts.note', 'annotation'],
 ] as const;
 /** The table below must stay on the first screen. */
-const FIRST_ROWS = 5;
+const FIRST_ROWS = { narrow: 2, wide: 6 };
+const NARROW_PX = 640;
 const MORE_ROWS = 40;
 
 const codeOf = ({ state }: Band) => `alerts.${STATES.find((each) => each === state) ?? 'info'}` as const;
@@ -72,7 +75,7 @@ const Rows = ({ rows, log, spanMs }: { rows: readonly AlertRow[]; log: Log; span
   return (
     <div className="relative">
       <LanesChart
-        rows={[{ id: 'marks', name: t('alerts.marks'), marks }, ...lanes]}
+        rows={marks.events.length === 0 ? lanes : [{ id: 'marks', name: t('alerts.marks'), marks }, ...lanes]}
         from={now - spanMs}
         to={now}
         label={t('alerts.bands-label', {
@@ -132,7 +135,9 @@ export const AlertTimeline = ({
   const t = useTranslations();
   const { text, spanMs } = useRange();
   const { nodes } = useSnapshot();
-  const [shown, setShown] = useState(FIRST_ROWS);
+  const [box, width] = useWidth<HTMLElement>();
+  const [more, setMore] = useState(0);
+  const shown = FIRST_ROWS[width < NARROW_PX ? 'narrow' : 'wide'] + more;
   const { log, error } = useEventLog(
     spanMs,
     { lanes: { kinds: ['alert'] }, events: { kind: MARK_KINDS } },
@@ -143,19 +148,30 @@ export const AlertTimeline = ({
   // An alert that names only a node belongs to the node's clusters.
   const clustersOf = ({ labels: { cluster, node, instance } }: AlertLane): string[] | undefined =>
     cluster === undefined ? nodeOf(node ?? instance ?? '')?.clusters.map(({ id }) => id) : [];
-  const lanes = alertLanes(log?.timeline.lanes ?? [], log?.to ?? 0, alerts).filter(
-    (lane) => listed.has(lane.id) || matches({ ...lane, clusters: clustersOf(lane) }),
+  const lanes = lanesByLevel(
+    alertLanes(log?.timeline.lanes ?? [], log?.to ?? 0, alerts).filter(
+      (lane) => listed.has(lane.id) || matches({ ...lane, clusters: clustersOf(lane) }),
+    ),
   );
   const rows = isFolded ? alertRows(lanes, nodeOf) : lanes.map((lane) => alertRow([lane], nodeOf));
+  const drawn = new Set(rows.slice(0, shown).flatMap(({ bands }) => bands.map(({ state }) => state)));
+  const marks = MARKS.filter(([, , prefix]) =>
+    log?.events.events.some(({ kind }) => kind.startsWith(prefix)),
+  );
   return (
-    <section className="mb-3 border-t border-line-2 pt-2.5">
-      <SectionHead title={text} className="flex-wrap">
+    <section ref={box} className="mb-2 sm:mb-4">
+      <SectionHead title={text} className="flex-wrap items-center">
+        {rows.length > shown && (
+          <Button className="ghost" onClick={() => setMore(more + MORE_ROWS)}>
+            {t('ui.show-more', { count: Math.min(MORE_ROWS, rows.length - shown) })}
+          </Button>
+        )}
         <span className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-2">
           <Legend>
-            {STATES.map((state) => (
+            {STATES.filter((state) => drawn.has(state)).map((state) => (
               <LaneSwatch key={state} state={state} word={t(`alerts.${state}`)} />
             ))}
-            {MARKS.map(([glyph, code]) => (
+            {marks.map(([glyph, code]) => (
               <LegendItem key={glyph} word={t(code)} mark={<Glyph name={glyph} />} />
             ))}
           </Legend>
@@ -170,11 +186,6 @@ export const AlertTimeline = ({
         <>
           {rows.length === 0 && <p className="text-ink-3">{t('alerts.none-in-range')}</p>}
           <Rows rows={rows.slice(0, shown)} log={log} spanMs={spanMs} />
-          {rows.length > shown && (
-            <Button className="ghost" onClick={() => setShown(shown + MORE_ROWS)}>
-              {t('ui.show-more', { count: Math.min(MORE_ROWS, rows.length - shown) })}
-            </Button>
-          )}
         </>
       )}
     </section>

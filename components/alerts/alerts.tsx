@@ -19,12 +19,14 @@ import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { AlertDto, AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { SummaryDto } from '#lib/events/api/schema.ts';
 import { alertFilter } from '#lib/model/alerts/alert-filter.ts';
-import { firesCritical } from '#lib/status/summaries/alert-rows.ts';
+import { byLevel, firesCritical } from '#lib/status/summaries/alert-rows.ts';
+import { causeAfterTitle } from '#lib/status/summaries/headline.ts';
 
 import { AcknowledgeDialog } from './acknowledge.tsx';
-import { AlertTable } from './alert-table.tsx';
-import type { AlertGroup, Opened } from './alert-table.tsx';
+import { AlertTable, levelsOf } from './alert-table.tsx';
+import type { AlertGroup, LeveledAlert, Opened } from './alert-table.tsx';
 import { AlertTimeline } from './alert-timeline.tsx';
 import { Names, Pager } from './pager.tsx';
 import { SilenceDrawer } from './silence-form.tsx';
@@ -35,33 +37,40 @@ import { useFirstPage, useShownPage } from './use-pages.ts';
 
 const GROUPINGS = ['incident', 'cluster', 'time'] as const;
 
-const byTime = (alerts: readonly AlertDto[]): AlertGroup[] => [
+const byTime = (alerts: readonly LeveledAlert[]): AlertGroup[] => [
   {
     id: 'all',
     title: null,
-    note: null,
     alerts: alerts.toSorted((a, b) => b.since.localeCompare(a.since)),
   },
 ];
 
 /** Groups alerts by a key, in the order of their first alerts. Alerts without a key come last, unless only they are critical. */
 const grouped = (
-  alerts: readonly AlertDto[],
+  alerts: readonly LeveledAlert[],
   keyOf: (alert: AlertDto) => string | null,
-): (readonly [string | null, readonly AlertDto[]])[] =>
+): (readonly [string | null, readonly LeveledAlert[]])[] =>
   [...Map.groupBy(alerts, keyOf)].toSorted(
     ([a, ofA], [b, ofB]) =>
       Number(ofB.some(firesCritical)) - Number(ofA.some(firesCritical)) ||
       Number(a === null) - Number(b === null),
   );
 
+/** The impact and the first causes. The page of the incident has the rest. */
+const Gist = ({ summary }: { summary: SummaryDto }) =>
+  [summary.impact, causeAfterTitle(summary).slice(0, 2)].map((texts, i) => (
+    <p key={i} className="inline">
+      <Sentences texts={texts} subjects={summary.subjects} />{' '}
+    </p>
+  ));
+
 /** Groups alerts by incident. Each heading shows what broke and who owns the incident. */
-const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
+const useByIncident = (): ((alerts: readonly LeveledAlert[]) => AlertGroup[]) => {
   const t = useTranslations();
   const incidents = useIncidents();
   return (alerts) =>
     grouped(alerts, ({ incident }) => incident).map(([id, members]) => {
-      if (id === null) return { id: 'none', title: t('alerts.no-incident'), note: null, alerts: members };
+      if (id === null) return { id: 'none', title: t('alerts.no-incident'), alerts: members };
       const incident = incidents?.find((each) => each.id === id);
       const by = [...new Set(members.flatMap(({ acknowledgement }) => acknowledgement?.by ?? []))].join(', ');
       return {
@@ -82,12 +91,13 @@ const useByIncident = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
           incident?.owner === null && by !== ''
             ? t('alerts.acknowledged-by', { by })
             : incident !== undefined && <OwnerName incident={incident} />,
+        lede: incident && <Gist summary={incident.summary} />,
         alerts: members,
       };
     });
 };
 
-const useByCluster = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
+const useByCluster = (): ((alerts: readonly LeveledAlert[]) => AlertGroup[]) => {
   const t = useTranslations();
   const { clusters } = useSnapshot();
   return (alerts) =>
@@ -97,7 +107,7 @@ const useByCluster = (): ((alerts: readonly AlertDto[]) => AlertGroup[]) => {
       return {
         id: id ?? 'none',
         title: id === null ? t('alerts.no-cluster') : <Name kind="cluster" id={id} />,
-        note: summary && <Sentences texts={[summary.title, ...summary.cause.slice(0, 1)]} />,
+        lede: summary && <Sentences texts={[summary.title, ...summary.cause.slice(0, 1)]} />,
         alerts: members,
       };
     });
@@ -119,27 +129,6 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
   const [silenced, setSilenced] = useState<string | null>(null);
   const [acknowledged, setAcknowledged] = useState<readonly AlertDto[] | null>(null);
   const filterBox = useRef<HTMLInputElement>(null);
-  useRowKeys('[data-alert], [data-fold]', filterBox, {
-    e: (row) => {
-      const id = row?.dataset.alert;
-      if (id !== undefined) setExplained((before) => before.symmetricDifference(new Set([id])));
-    },
-    a: (row) => {
-      const alert = page.alerts.find(({ id }) => id === row?.dataset.alert);
-      if (
-        alert !== undefined &&
-        alert.state !== 'pending' &&
-        alert.state !== 'resolved' &&
-        !isPast &&
-        mayChangeAlerts([alert])
-      )
-        setAcknowledged([alert]);
-    },
-    s: (row) => {
-      const alert = page.alerts.find(({ id }) => id === row?.dataset.alert);
-      if (alert !== undefined && !isPast && mayChangeAlerts([alert])) setSilenced(matchersFor([alert]));
-    },
-  });
   const { titles } = useSnapshot().naming;
   const matches = useMemo(
     () => alertFilter(query, data.externalLabels, titles),
@@ -148,18 +137,41 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
   const alerts = page.alerts
     .map((alert) => ({ ...alert, cluster: alert.cluster ?? alert.clusters[0] ?? null }))
     .filter(matches);
+  const rows = byLevel(alerts);
+  useRowKeys('[data-alert], [data-fold]', filterBox, {
+    e: (row) => {
+      const id = row?.dataset.alert;
+      if (id !== undefined) setExplained((before) => before.symmetricDifference(new Set([id])));
+    },
+    a: (row) => {
+      const alert = rows.find(({ id }) => id === row?.dataset.alert);
+      if (
+        alert !== undefined &&
+        alert.state !== 'pending' &&
+        alert.state !== 'resolved' &&
+        !isPast &&
+        mayChangeAlerts([alert])
+      )
+        setAcknowledged(levelsOf(alert).filter(({ state }) => state === 'firing' || state === 'suppressed'));
+    },
+    s: (row) => {
+      const alert = rows.find(({ id }) => id === row?.dataset.alert);
+      if (alert !== undefined && !isPast && mayChangeAlerts([alert])) setSilenced(matchersFor([alert]));
+    },
+  });
   const opened: Opened = {
     open,
     explained,
     isPaged: page.isPaged,
-    toggle: (id) => setOptions({ alert: open === id ? null : id }),
+    choose: (alert) => setOptions({ alert }),
   };
   return (
     <CursorProvider>
       <Summary data={data} />
       <ReceiverNotice className="mb-3 text-suspect-ink" movesPage />
+      <AlertTimeline alerts={alerts} matches={matches} isFolded={grouping !== 'time'} changed={changed} />
       {data.alerts.length > 0 && (
-        <div className="mb-3 flex flex-wrap items-center gap-2.5">
+        <div className="mb-3 flex items-center justify-between gap-2.5 [&>.seg]:flex-none [&>label]:min-w-0">
           <SearchBox
             box={filterBox}
             value={query}
@@ -176,12 +188,11 @@ const Body = ({ data, changed }: { data: AlertsDto; changed: unknown }) => {
           />
         </div>
       )}
-      <AlertTimeline alerts={alerts} matches={matches} isFolded={grouping !== 'time'} changed={changed} />
       <Failure message={page.error?.message} />
       {page.isPaged && <Names names={page.names} />}
       {alerts.length > 0 ? (
         <AlertTable
-          groups={{ incident: byIncident, cluster: byCluster, time: byTime }[grouping](alerts)}
+          groups={{ incident: byIncident, cluster: byCluster, time: byTime }[grouping](rows)}
           opened={opened}
         />
       ) : (

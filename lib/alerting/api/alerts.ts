@@ -127,7 +127,7 @@ const alertDto = (
   at: Ms,
   lang: Lang,
 ): AlertDto => {
-  const { status, resolvedAt, notification } = shown;
+  const { status, resolvedAt, notification, deliveries } = shown;
   const state = stateOf(shown);
   const silence = longestSilence(status, silences);
   return {
@@ -170,6 +170,13 @@ const alertDto = (
             at: isoOrNull(notification.at),
             error: visibleOrNull(notification.error),
           },
+    ...(deliveries && {
+      deliveries: deliveries.map(({ receiver, text: why, state: outcome }) => ({
+        receiver: visibleOrNull(receiver),
+        text: textDto(why, lang),
+        state: outcome,
+      })),
+    }),
   };
 };
 

@@ -63,6 +63,16 @@ export const AlertSchema = z.object({
       error: z.string().nullable(),
     })
     .nullable(),
+  /** When each receiver was told, or why it wasn't; failures first. Absent for a past time. */
+  deliveries: z
+    .array(
+      z.object({
+        receiver: z.string().nullable(),
+        text: TextSchema,
+        state: z.enum(['failing', 'unsent', 'sent']),
+      }),
+    )
+    .optional(),
 });
 export type AlertDto = z.infer<typeof AlertSchema>;
 

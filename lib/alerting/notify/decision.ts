@@ -41,7 +41,7 @@ export interface Decision {
 const reasonOf = ({ memory, route }: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Reason => {
   const { lastDelivery, inFlight } = memory;
   if (inFlight.some((message) => message.lastDelivery.firing.includes(alert.id))) return 'sending';
-  if (checks.isMuted(alert, at)) return 'muted';
+  if (checks.isMuted(alert, at) || checks.isMaintained?.(alert, at) === true) return 'muted';
   if (checks.isOutOfHours?.(alert, at) === true) return 'hours';
   if (isMutedAt(route, at)) return 'interval';
   if (checks.isOnCall(route.receiver, at) === false) return 'off-duty';

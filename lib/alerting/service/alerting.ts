@@ -341,9 +341,11 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     leaseOf: external.leaseOf,
     notifications,
     routing: currentRouting,
+    forwardsAlerts: () => config.alerting.alertmanagers.length > 0,
     silence: silences.silence.bind(silences),
     suppressionOf: silences.suppressionOf.bind(silences),
   };
+  const { deliveriesOf, ...explanations } = createExplanations(shown);
   const whenRestored = <T extends object>(service: T): T =>
     guarded(service, () => {
       if (!isRestored) throw refusal('not-ready', 'the rules are still being read');
@@ -352,8 +354,8 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   return {
     rules: whenRestored(ruleServices.service),
     alerts: whenRestored({
-      ...createAlertsService(shown),
-      ...createExplanations(shown),
+      ...createAlertsService({ ...shown, deliveriesOf }),
+      ...explanations,
       post: external.post,
       ...silences.service,
       ...createAcknowledgements(shown),

@@ -9,6 +9,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 
 import { alertmanagerView } from '../notify/alertmanager.ts';
+import type { DeliveriesOf } from '../notify/service/explanations.ts';
 import { routedAlertOf } from '../notify/service/notifications.ts';
 import type { Notifications } from '../notify/service/notifications.ts';
 import type { Routing } from '../notify/service/outbox-row.ts';
@@ -27,6 +28,7 @@ export interface AlertsServiceOptions {
   readonly leaseOf: (id: string) => Lease | null;
   readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
   readonly notifications: Pick<Notifications, 'lastOf' | 'placed'>;
+  readonly deliveriesOf: DeliveriesOf;
   readonly projection: () => Projection;
   readonly routing: () => Routing;
 }
@@ -57,9 +59,15 @@ export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsS
     list: async (at, resolved, query) => {
       await log.settle(at);
       const listing = listAlerts(projection(), resolved, query);
-      const alerts = listing.alerts.map((each) =>
+      const deliveries = options.deliveriesOf(listing.alerts.map(({ status }) => status.id));
+      const alerts = listing.alerts.map((each, i) =>
         each.resolvedAt === null
-          ? { ...each, status: statusNow(each.status), notification: notifications.lastOf(each.status.id) }
+          ? {
+              ...each,
+              status: statusNow(each.status),
+              notification: notifications.lastOf(each.status.id),
+              deliveries: deliveries[i] ?? [],
+            }
           : { ...each, notification: null },
       );
       return { ...listing, alerts };

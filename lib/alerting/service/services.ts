@@ -11,6 +11,7 @@ import type { QuerySource } from '#lib/model/series/query-source.ts';
 import type { AlertmanagerView, Place } from '../notify/alertmanager.ts';
 import type { RoutedAlert } from '../notify/routed-alert.ts';
 import type { LastDelivery } from '../notify/service/delivery-statuses.ts';
+import type { AlertDelivery } from '../notify/service/explanations.ts';
 import type { SilentRoute } from '../receivers/service/file-receivers.ts';
 import type { ReceiverPreview } from '../receivers/service/receiver-preview.ts';
 import type { ReceiverDraft } from '../receivers/service/receivers.ts';
@@ -70,6 +71,8 @@ export interface GroupEdit {
 /** An alert that isn't resolved, with the status of its last notification. */
 export interface LiveAlert extends Listed {
   readonly notification: LastDelivery | null;
+  /** Absent for a past time. */
+  readonly deliveries?: readonly AlertDelivery[];
 }
 
 /** The data that the alert counts of a cluster need. */

@@ -4,7 +4,7 @@ import { shortSubject } from '#lib/model/alerts/subject.ts';
 import { readTimeline } from '#lib/status/read.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
 import type { AlertLane } from '#lib/status/summaries/alert-rows.ts';
-import { alertLanes, alertRows, firesCritical } from '#lib/status/summaries/alert-rows.ts';
+import { alertLanes, alertRows, firesCritical, lanesByLevel } from '#lib/status/summaries/alert-rows.ts';
 import { alertsHeadline } from '#lib/status/summaries/alerts.ts';
 
 import { rowOf } from './cluster-row.ts';
@@ -105,6 +105,7 @@ const isFiring = ({ state }: AlertLane): boolean => state === 'firing';
 export const readAlertTimeline = async (options: EmbedOptions): Promise<EmbedOf<'timeline'>> => {
   const { timeline, lanes, rowsOf, common } = await readAll(options, 'timeline');
   const fired = lanes.filter(({ bands }) => bands.some(({ state }) => state !== 'pending'));
+  const drawn = lanesByLevel(lanes);
   const segments = new Map(timeline.lanes.map((lane) => [lane.subject, lane.segments]));
   return {
     panel: 'timeline',
@@ -114,8 +115,8 @@ export const readAlertTimeline = async (options: EmbedOptions): Promise<EmbedOf<
       firing: fired.filter(isFiring).length,
       total: fired.length,
     },
-    total: lanes.length,
-    rows: rowsOf(lanes, true),
+    total: drawn.length,
+    rows: rowsOf(drawn, true),
     alerts: fired
       .toSorted(
         (a, b) =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { alertLanes, alertRows } from './alert-rows.ts';
+import { alertLanes, alertRows, byLevel } from './alert-rows.ts';
 
 const END = 100_000;
 const iso = (seconds: number): string => new Date(seconds * 1000).toISOString();
@@ -73,4 +73,17 @@ test('a critical alert comes before the suppressed warning of an incident', () =
     rows.map(({ severity }) => severity),
     ['critical', 'warning'],
   );
+});
+
+test('the levels of a series share a row, which never hides one that fires', () => {
+  const alert = (
+    severity: 'critical' | 'warning',
+    state: 'firing' | 'pending' | 'suppressed',
+    node = 'a',
+  ) => ({ rule: 'Disk', severity, state, labels: { severity, node } });
+  const rows = (...alerts: ReturnType<typeof alert>[]) => byLevel(alerts).map(({ severity }) => severity);
+  assert.deepEqual(rows(alert('warning', 'suppressed'), alert('critical', 'firing')), ['critical']);
+  assert.deepEqual(rows(alert('critical', 'pending'), alert('warning', 'firing')), ['warning']);
+  assert.equal(rows(alert('critical', 'firing'), alert('warning', 'firing')).length, 2);
+  assert.equal(rows(alert('critical', 'firing'), alert('warning', 'suppressed', 'b')).length, 2);
 });

@@ -3,6 +3,7 @@ import { sharedPlace } from '#lib/diagnosis/incidents/places.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 import { shortSubject } from '#lib/model/alerts/subject.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import { alertMark, bandOf, shapeOf } from '#lib/model/state-shapes.ts';
 import type { Band } from '#lib/model/state-shapes.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -32,6 +33,33 @@ export const folded = <Alert extends Foldable>(alerts: readonly Alert[]): Equal<
     return 1 + rest.length < FOLD_FROM
       ? [[first], ...rest.map((alert): Equal<Alert> => [alert])]
       : [[first, ...rest]];
+  });
+
+type Leveled = Pick<AlertDto, 'rule' | 'labels' | 'state' | 'severity'>;
+
+const STATES = ['firing', 'suppressed', 'pending', 'resolved'] as const;
+const bySeverity = (a: Leveled, b: Leveled): number =>
+  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+
+/**
+ * Joins alerts that differ only in their severity. The one that counts gets the others as `otherLevels`. If several
+ * fire, each has its own messages, so they stay apart.
+ */
+export const byLevel = <Alert extends Leveled>(
+  alerts: readonly Alert[],
+): (Alert & { readonly otherLevels: readonly Alert[] })[] =>
+  [
+    ...Map.groupBy(alerts, ({ rule, labels }) =>
+      labelsKey({ ...labels, alertname: rule, severity: '' }),
+    ).values(),
+  ].flatMap((levels) => {
+    const [first, ...otherLevels] = levels.toSorted(
+      (a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state) || bySeverity(a, b),
+    );
+    return first === undefined ||
+      otherLevels.some(({ state, severity }) => state === 'firing' || severity === first.severity)
+      ? levels.map((alert) => ({ ...alert, otherLevels: [] }))
+      : [{ ...first, otherLevels }];
   });
 
 /** What equal alerts are about. */
@@ -109,6 +137,16 @@ export const alertLanes = (
     })
     .sort((a, b) => positionOf(a) - positionOf(b) || endOf(b) - endOf(a));
 };
+
+/** One lane for the warning and the critical alert of a series. The more severe is drawn last. */
+export const lanesByLevel = (lanes: readonly AlertLane[]): AlertLane[] =>
+  byLevel(lanes).map(({ otherLevels, ...lane }) => {
+    const all = [lane, ...otherLevels].sort((a, b) => bySeverity(b, a)).flatMap(({ bands }) => bands);
+    const critical = otherLevels.length === 0 ? [] : all.filter(({ state }) => state === 'critical');
+    const isCovered = (band: Band): boolean =>
+      critical.some(({ from, to }) => from <= band.from && band.to <= to);
+    return { ...lane, bands: all.filter((band) => band.state !== 'suppressed' || !isCovered(band)) };
+  });
 
 /** The times in which any band has each state. Solid bands come last, so that they cover the others. */
 const joined = (bands: readonly Band[]): Band[] =>

@@ -36,6 +36,19 @@ export interface NotificationExplanation {
   readonly texts: readonly Text[];
 }
 
+const STATES = ['failing', 'unsent', 'sent'] as const;
+
+/** When a receiver was told of a firing alert, or why it wasn't. */
+export interface AlertDelivery {
+  /** Null: the reason isn't that of one receiver. */
+  readonly receiver: string | null;
+  readonly text: Text;
+  readonly state: (typeof STATES)[number];
+}
+
+/** Explains several alerts at once, in their order. Failures come first for each. */
+export type DeliveriesOf = (alertIds: readonly string[]) => AlertDelivery[][];
+
 export interface ExplanationsService {
   /** Explains for each receiver why it was or wasn't notified of an alert that fires, or of its end; empty: unknown. */
   explain(alertId: string): NotificationExplanation[];
@@ -50,6 +63,8 @@ export interface ExplanationsOptions {
   readonly ruleOf: (alert: Alert) => Rule | null;
   readonly notifications: Pick<Notifications, 'decisions' | 'resolutions' | 'receiverState' | 'placed'>;
   readonly routing: () => Routing;
+  /** Whether an Alertmanager gets the alerts of our own rules. */
+  readonly forwardsAlerts: () => boolean;
   readonly silence: (id: string) => SilenceDraft | undefined;
   readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
 }
@@ -69,7 +84,9 @@ const intervalText = ({ muted = [], active = [] }: Route, at: Ms): Text => {
 const sentTexts = ({ sentAt, isUpdate }: Decision): Text[] =>
   sentAt === null ? [] : [message(isUpdate ? 'notified.updated' : 'notified.sent', { sentAt: iso(sentAt) })];
 
-export const createExplanations = (options: ExplanationsOptions): ExplanationsService => {
+export const createExplanations = (
+  options: ExplanationsOptions,
+): ExplanationsService & { deliveriesOf: DeliveriesOf } => {
   const { clock, projection, alertOf, notifications, routing, silence, suppressionOf } = options;
 
   const mutedText = (alert: Alert, at: Ms): Text => {
@@ -170,7 +187,64 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
       : message('notified.mismatch', { needed, label: first.matcher.name, value: first.value });
   };
 
+  /** The receivers that an alert is routed to, but that have no destination. */
+  const emptyReceivers = (alert: Alert, now: Routing): string[] => {
+    const empty = [...now.receivers.values()].filter(({ integrations }) => integrations.length === 0);
+    if (empty.length === 0) return [];
+    const sent = routedAlertOf(notifications.placed(alert), now);
+    const routed = new Set(
+      now.routes.flatMap((root) => routesOf(root, sent)).map(({ route }) => route.receiver),
+    );
+    return empty.filter(({ id }) => routed.has(id)).map(({ name }) => name);
+  };
+
+  const nobodyText = (alert: Alert, { receivers }: Routing): Text => {
+    if (options.forwardsAlerts() && options.ruleOf(alert) !== null) return message('notified.forwarded');
+    return message(receivers.size === 0 ? 'notified.no-receiver' : 'notified.no-match');
+  };
+
+  const deliveryOf = (alert: Alert, decision: Decision, at: Ms): Omit<AlertDelivery, 'receiver'> => {
+    const { waiting, last } = notifications.receiverState(decision.receiver, decision.webhook);
+    // The time of the next message means nothing while the one before it doesn't get through.
+    const isStuck = decision.reason === 'waits' && waiting > 0 && last?.error != null;
+    const text = isStuck ? failureText(last) : reasonText(alert, decision, at);
+    if (text.code === 'notified.failing') return { text, state: 'failing' };
+    const [sent] = sentTexts(decision);
+    return sent === undefined ? { text, state: 'unsent' } : { text: sent, state: 'sent' };
+  };
+
+  const deliveriesFor = (alert: Alert, now: Routing, at: Ms): AlertDelivery[] => {
+    const all = [
+      ...notifications.decisions(alert.id, at).map((decision) => ({
+        receiver: now.receivers.get(decision.receiver)?.name ?? decision.receiver,
+        ...deliveryOf(alert, decision, at),
+      })),
+      ...emptyReceivers(alert, now).map((receiver): AlertDelivery => ({
+        receiver,
+        text: message('notified.sends-nothing'),
+        state: 'unsent',
+      })),
+    ];
+    const { silencedBy, inhibitedBy } = suppressionOf(alert, at);
+    if (silencedBy.length > 0 || inhibitedBy !== null)
+      return [
+        { receiver: null, text: mutedText(alert, at), state: 'unsent' },
+        ...all.filter(({ state }) => state !== 'unsent'),
+      ];
+    return all.length > 0 ? all : [{ receiver: null, text: nobodyText(alert, now), state: 'unsent' }];
+  };
+
   return {
+    deliveriesOf: (ids) => {
+      if (ids.length === 0) return [];
+      const [now, at] = [routing(), clock.wall()];
+      return ids.map((id) => {
+        const alert = alertOf(id);
+        return alert?.state === 'firing'
+          ? deliveriesFor(alert, now, at).sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state))
+          : [];
+      });
+    },
     audience: (alerts) => audienceOf(alerts, routing(), projection()),
     explain: (id) => {
       const alert = alertOf(id);
@@ -182,13 +256,12 @@ export const createExplanations = (options: ExplanationsOptions): ExplanationsSe
       const { receivers } = now;
       const sent = routedAlertOf(notifications.placed(alert), now);
       const taking = new Set(decisions.map(({ receiver }) => receiver));
-      const routed = new Set(
-        now.routes.flatMap((root) => routesOf(root, sent)).map(({ route }) => route.receiver),
-      );
       return [
-        ...[...receivers.values()]
-          .filter((receiver) => routed.has(receiver.id) && receiver.integrations.length === 0)
-          .map(({ name }) => ({ receiver: name, isSent: false, texts: [message('notified.sends-nothing')] })),
+        ...emptyReceivers(alert, now).map((receiver) => ({
+          receiver,
+          isSent: false,
+          texts: [message('notified.sends-nothing')],
+        })),
         ...decisions.map((decision) => ({
           receiver: receivers.get(decision.receiver)?.name ?? decision.receiver,
           isSent: decision.sentAt !== null,

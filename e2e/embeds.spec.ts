@@ -15,6 +15,7 @@ import { openPage } from './open-page.ts';
 import { expect, test } from './sample.ts';
 import { startDoor, startSite } from './servers.ts';
 import type { Site } from './servers.ts';
+import { unfold } from './unfold.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const FIREFOX = '/usr/bin/firefox-esr';
@@ -373,10 +374,11 @@ test('the Embed dialog previews the panel, lists the sites that may frame it, an
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByTestId('map')).toBeVisible();
   await dialog.getByLabel('Panel').selectOption('cluster');
+  await unfold(page, 'Range, look and size');
   await dialog.getByLabel('Range').selectOption('1h');
   await expect(dialog.getByTestId('sentence')).toContainText('kv is healthy');
   await expect(dialog.getByTestId('origins')).toContainText(allowed.crossSite);
-  await dialog.getByRole('button', { name: 'Create snippet' }).click();
+  await dialog.getByRole('button', { name: 'Copy', exact: true }).click();
   expect(await seriousFaultsOf(page, '[role="dialog"]')).toEqual([]);
   const html = dialog.getByTestId('snippet');
   await expect(html).toContainText(`<iframe src="${product.url}/embed/cluster?cluster=kv&amp;range=1h`);
@@ -397,11 +399,11 @@ test('the Embed dialog previews the panel, lists the sites that may frame it, an
   await dialog.getByLabel('Panel').selectOption('chart');
   await dialog.getByLabel('Expression', { exact: true }).fill('sum(');
   await dialog.getByLabel('Expression', { exact: true }).press('Enter');
-  await dialog.getByRole('button', { name: 'Create snippet' }).click();
+  await dialog.getByRole('button', { name: 'Copy', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('Invalid expression.');
 });
 
-test('snippets are listed in the Embed dialog and can be revoked there by keyboard, also on phones; open panels say so', async ({
+test('snippets are listed under Embeds and can be revoked there by keyboard, also on phones; open panels say so', async ({
   page,
 }) => {
   const snippet = await createSnippet(product.url, 'leader', 'cluster=kv&range=1h&lang=en');
@@ -419,8 +421,7 @@ test('snippets are listed in the Embed dialog and can be revoked there by keyboa
       { name: 'lang', value: lang, url: product.url },
     ]);
     await page.setViewportSize({ width, height: 800 });
-    await openPage(page, `${product.url}/alerts`);
-    await page.getByRole('button', { name: lang === 'en' ? 'Embed' : '嵌入', exact: true }).click();
+    await openPage(page, `${product.url}/embeds`);
     const row = page.locator(`[data-snippet="${id}"]`);
     await row.scrollIntoViewIfNeeded();
     await expect(row).toContainText(lang === 'en' ? 'Leader and roles kv' : '领导者与角色 kv');

@@ -13,6 +13,7 @@ import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
 import { startFleet } from './simulated-fleet.ts';
 import type { Fleet } from './simulated-fleet.ts';
+import { unfold } from './unfold.ts';
 
 /** A whole dashboard, the look of a panel, and a status page, each within another site. */
 
@@ -73,12 +74,14 @@ test('a dashboard is embedded with the variables that were chosen, and its frame
   });
   await openPage(page, `${product.url}/dashboards/${id}?var-cluster=${CATALOG}`);
   await page.getByRole('button', { name: 'Embed' }).click();
+  await unfold(page, 'Range, look and size');
+  await expect(page.getByLabel('Width')).toHaveValue('100%');
   await page.getByLabel('Width').fill('1000');
   await page.getByLabel('Height').fill('900');
   await expect(page.getByRole('dialog').getByRole('group', { name: `Margin of ${CATALOG}` })).toHaveText(
     /\)0$/,
   );
-  await page.getByRole('button', { name: 'Create snippet' }).click();
+  await page.getByRole('button', { name: 'Copy', exact: true }).click();
   const html = await snippetIn(page);
   await saveScreenshot(page, 'dashboard dialog');
 
@@ -237,7 +240,7 @@ test('a snippet has the preselected value, and asks for a new one once its varia
   await page.getByRole('button', { name: 'Embed' }).click();
   await expect(page.getByRole('dialog')).toContainText(`$customer: ${CATALOG}`);
   await product.change(`PUT /api/dashboards/${id}`, dashboardOf('customer', [BILLING, CATALOG]));
-  await page.getByRole('button', { name: 'Create snippet' }).click();
+  await page.getByRole('button', { name: 'Copy', exact: true }).click();
   const reader = await context.newPage();
   await reader.goto(/src="([^"]+)"/.exec(await snippetIn(page))?.[1]?.replaceAll('&amp;', '&') ?? '');
   await expect(reader.getByRole('group', { name: `Margin of ${CATALOG}` })).toBeVisible();
@@ -252,6 +255,7 @@ test('a snippet has the preselected value, and asks for a new one once its varia
   await product.change(`PUT /api/dashboards/${id}`, dashboardOf('tenant', [BILLING]));
   await expect(reader.getByText('This dashboard no longer has $customer')).toBeVisible(nextRefresh);
   await expect(reader.getByRole('group', { name: 'Margin' })).toHaveCount(0);
+  await page.getByRole('link', { name: 'existing snippets' }).click();
   const mark = page.getByText('Make a new snippet: this one');
   await expect(mark).toBeVisible(nextRefresh);
   await mark.scrollIntoViewIfNeeded();

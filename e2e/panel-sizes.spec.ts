@@ -17,6 +17,7 @@ import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
 import { startFleet } from './simulated-fleet.ts';
 import type { Fleet } from './simulated-fleet.ts';
+import { unfold } from './unfold.ts';
 
 /** What other people see of one fleet as it breaks: panels in frames of four sizes, and a status page. */
 
@@ -180,11 +181,12 @@ test('as web components, panels take the height of their pictures', async ({ pag
 test('the dialog previews any size', async ({ page }) => {
   await openPage(page, `${product.url}/topology`);
   await page.getByRole('button', { name: 'Embed' }).click();
+  await unfold(page, 'Range, look and size');
   await page.getByLabel('Width').fill('3840');
   await page.getByLabel('Height').fill('tall');
   await expect(page.getByText('Enter 120 to 7,680 px.')).toBeVisible();
   await page.getByLabel('Height').fill('2160');
-  await page.getByRole('button', { name: 'Create snippet' }).click();
+  await page.getByRole('button', { name: 'Copy', exact: true }).click();
   await expect(page.getByTestId('snippet')).toContainText(/embed\/fleet.*width="3840" height="2160"/s);
   await expect(page.getByTestId('panel').locator('[data-cluster]').last()).toBeInViewport({ ratio: 1 });
   await saveScreenshot(page, 'embed dialog');

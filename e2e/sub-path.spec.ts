@@ -206,7 +206,7 @@ notify:
     await test.step('embeds', async () => {
       await openPage(page, `${url}/topology?cluster=kv`);
       await button('Embed').click();
-      await button('Create snippet').click();
+      await button('Copy').click();
       await expect(page.getByTestId('snippet')).toContainText(`src="${url}/embed/`);
       snippets = await page.getByTestId('snippet').innerText();
       const { searchParams } = new URL(url + (await post('/api/embeds', { panel: 'overview' })).path);

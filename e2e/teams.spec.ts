@@ -59,10 +59,10 @@ test('a viewer who becomes the editor of a cluster silences its alerts, and embe
   await openPage(omar, `${product.url}/clusters/orders`);
   await omar.getByRole('button', { name: 'Embed' }).first().click();
   await expect(omar.getByRole('region', { name: 'Preview' })).toContainText('orders-1');
-  await omar.getByRole('button', { name: 'Create snippet' }).click();
-  await omar.getByText('PNG image').click();
+  await omar.getByRole('button', { name: 'Copy', exact: true }).click();
+  await omar.getByLabel('Format').selectOption('image');
   const image = await omar.getByTestId('snippet').innerText();
-  await omar.getByText('Web component').click();
+  await omar.getByLabel('Format').selectOption('element');
   site.put('/', `<!doctype html>${await omar.getByTestId('snippet').innerText()}<img src="${image}">`);
 
   const visitor = await (await browser.newContext()).newPage();

@@ -25,7 +25,8 @@
   const STYLE = `
     :host { display: block }
     :host([hidden]) { display: none }
-    iframe { display: block; width: 100%; height: 120px; border: 0; color-scheme: normal }`;
+    iframe { display: block; width: 100%; height: 120px; border: 0; color-scheme: normal }
+    :host([theme='dark']) iframe { color-scheme: light }`;
 
   class QuoratePanel extends HTMLElement {
     static observedAttributes = ['panel', 'label', ...PARAMETERS];

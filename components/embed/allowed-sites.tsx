@@ -53,8 +53,8 @@ export const AllowedSites = ({ data, failure, typed, type, allow, remove }: Retu
   const t = useTranslations();
   const { isAdministrator } = useRights();
   return (
-    <section className="col-span-2 mt-2 grid gap-2" aria-label={t('embed.frames')} data-testid="origins">
-      <h3 className="font-head">{t('embed.frames')}</h3>
+    <section className="mt-2 grid gap-2" aria-label={t('embed.frames')} data-testid="origins">
+      <h2 className="font-head">{t('embed.frames')}</h2>
       {data?.sites.length === 0 && data.fromFile.length === 0 && (
         <p className="text-suspect-ink">{t('embed.frames-none')}</p>
       )}

@@ -7,7 +7,7 @@ import { useTranslations } from '#components/translations.tsx';
 
 import type { EmbedSubject } from './subject.ts';
 
-const SnippetForm = dynamic(() => import('./snippet-form.tsx'), { ssr: false });
+const SnippetSheet = dynamic(() => import('./snippet-sheet.tsx'), { ssr: false });
 
 /** Opens the dialog that creates the HTML for embedding this panel in another page. */
 export const EmbedButton = (subject: EmbedSubject) => {
@@ -19,7 +19,7 @@ export const EmbedButton = (subject: EmbedSubject) => {
         <Code size={14} strokeWidth={1.5} aria-hidden="true" />
         {t('embed.button')}
       </Button>
-      {isOpen && <SnippetForm subject={subject} onClose={() => setIsOpen(false)} />}
+      {isOpen && <SnippetSheet subject={subject} onClose={() => setIsOpen(false)} />}
     </>
   );
 };

@@ -2,13 +2,12 @@ import { useState } from 'react';
 
 import { useDashboards } from '#components/dashboards/use-dashboards.ts';
 import { Choice } from '#components/marks/choice.tsx';
-import { Overlay } from '#components/shell/dialog.tsx';
+import { Folded } from '#components/marks/folded.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { takesCluster } from '#lib/model/rights/panel-scope.ts';
-import { UNITS } from '#lib/model/series/unit.ts';
 import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
@@ -18,7 +17,6 @@ import { AllowedSites, useSites } from './allowed-sites.tsx';
 import { Preview } from './snippet-preview.tsx';
 import type { EmbedSubject } from './subject.ts';
 import { SnippetHtml } from './snippet-html.tsx';
-import { SnippetList } from './snippet-list.tsx';
 import type { Change, Form } from './snippet-look.tsx';
 import { LookFields, MAX_RANGE_MS } from './snippet-look.tsx';
 import { Typed } from './snippet-parts.tsx';
@@ -50,6 +48,9 @@ const RANGE: Readonly<Partial<Record<EmbedSubject['panel'], string>>> = {
   uptime: '30d',
   incidents: '30d',
 };
+
+/** A narrow dashboard would stack its panels. */
+const widthOf = (panel: EmbedSubject['panel']): string => (panel === 'dashboard' ? '100%' : '640');
 
 const needsCluster = (panel: string): boolean =>
   panel === 'cluster' || panel === 'topology' || panel === 'leader';
@@ -85,6 +86,7 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
         onChange={(name) =>
           change({
             panel: name,
+            width: form.width === widthOf(panel) ? widthOf(name) : form.width,
             height: HEIGHT[name],
             range: RANGE[name] ?? form.range,
             // A panel that can show everything begins with that, whatever the one before was about.
@@ -128,34 +130,18 @@ const What = ({ form, change }: { form: Form; change: Change }) => {
       )}
       {panel === 'dashboard' && <SnippetVariables variables={form.variables ?? ''} />}
       {panel === 'chart' && (
-        <>
-          <Typed
-            label={t('embed.expression')}
-            value={form.query ?? ''}
-            onCommit={(query) => change({ query })}
-          />
-          <Typed
-            label={t('dashboards.panel-title')}
-            value={form.title ?? ''}
-            onCommit={(title) => change({ title: title.trim() || null })}
-          />
-          <Choice
-            label={t('dashboards.unit')}
-            value={form.unit ?? ''}
-            options={[
-              ['', t('dashboards.unit-auto')],
-              ...UNITS.map((unit) => [unit, t(`embed.unit.${unit}`)] as const),
-            ]}
-            onChange={(unit) => change({ unit: unit || null })}
-          />
-        </>
+        <Typed
+          label={t('embed.expression')}
+          value={form.query ?? ''}
+          onCommit={(query) => change({ query })}
+        />
       )}
     </>
   );
 };
 
-/** The panel's options, a preview, its HTML and which sites may embed it. */
-const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () => void }) => {
+/** The preview of a panel, and what copies it. Its options are folded away. */
+export const SnippetForm = ({ subject }: { subject: EmbedSubject }) => {
   const t = useTranslations();
   const { text: at } = useInstant();
   const { status } = useSnapshot();
@@ -178,39 +164,39 @@ const SnippetForm = ({ subject, onClose }: { subject: EmbedSubject; onClose: () 
         ? formatRange(Math.min(MAX_RANGE_MS, Math.max(MIN_RANGE_MS, spanMs)))
         : (RANGE[panel] ?? null),
     refresh: '10s',
-    at,
+    at: null,
     days: null,
-    width: '640',
+    width: widthOf(panel),
     height: HEIGHT[panel],
   });
   const change: Change = (changes) => setForm((before) => ({ ...before, ...changes }));
-  const choice = choiceOf(form);
+  const choice = choiceOf({ ...form, at });
   const named = choice.node ?? choice.cluster ?? choice.title ?? choice.query;
   const title =
     named === null ? t(`embed.panel.${form.panel}`) : `${named}: ${t(`embed.panel.${form.panel}`)}`;
   const base = (status?.embed.externalUrl ?? location.origin + BASE_PATH).replace(/\/$/, '');
   return (
-    <Overlay open onClose={onClose} title={t('embed.title')} note={t('embed.note')} shape="sheet">
-      <div className="grid grid-cols-1 gap-8 lg:grid-cols-[280px_minmax(0,1fr)]">
-        <div className="grid grid-cols-2 content-start gap-x-3 gap-y-3">
+    <div className="grid grid-cols-1 items-start gap-x-6 gap-y-4 lg:grid-cols-[minmax(0,1fr)_330px]">
+      <Preview choice={choice} width={form.width} height={Number(form.height)} />
+      <div className="grid grid-cols-1 gap-3">
+        <div className="grid grid-cols-2 gap-3 *:min-w-0 *:only:col-span-2">
           <What form={form} change={change} />
-          <LookFields form={form} change={change} />
+        </div>
+        <SnippetHtml
+          base={base}
+          choice={choice}
+          size={{ width: form.width, height: form.height, title }}
+          allowSite={sites.typed.trim() === '' ? null : sites.allow}
+        />
+        <div className="border-t border-line">
           <AllowedSites {...sites} />
         </div>
-        <div className="grid min-w-0 grid-cols-1 content-start gap-5">
-          <Preview choice={choice} width={form.width} height={Number(form.height)} />
-          <SnippetHtml
-            base={base}
-            choice={choice}
-            size={{ width: form.width, height: form.height, title }}
-            allowSite={sites.typed.trim() === '' ? null : sites.allow}
-          />
-        </div>
-        <div className="min-w-0 lg:col-span-2">
-          <SnippetList />
-        </div>
+        <Folded title={t('embed.options')}>
+          <div className="grid grid-cols-2 gap-3 *:min-w-0">
+            <LookFields form={form} change={change} />
+          </div>
+        </Folded>
       </div>
-    </Overlay>
+    </div>
   );
 };
-export default SnippetForm;

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { useSWRConfig } from 'swr';
 
-import { Button } from '#components/marks/button.tsx';
-import { Segments } from '#components/marks/segments.tsx';
+import { Choice } from '#components/marks/choice.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
@@ -15,7 +14,7 @@ import type { EmbedChoice, SnippetFormat } from '#lib/view/format/embed-snippet.
 
 import { useMayEmbed } from './use-may-embed.ts';
 
-/** What to paste. It is created on request, since a snippet stays valid and listed until it is revoked. */
+/** What to paste. It is created when it is first copied, since a snippet stays valid and listed until it is revoked. */
 export const SnippetHtml = ({
   base,
   choice,
@@ -44,54 +43,54 @@ export const SnippetHtml = ({
   const { panel, cluster, node, query, dashboard, variables, range, at, days } = choice;
   const content = JSON.stringify([panel, cluster, node, query, dashboard, variables, range, at, days]);
   const html = created?.content === content ? embedSnippet(format, base + created.path, choice, size) : null;
-  const create = async (): Promise<void> => {
-    if (allowSite !== null && !(await allowSite())) return;
+  const create = async (): Promise<string | null> => {
+    if (allowSite !== null && !(await allowSite())) return null;
+    if (html !== null) return html;
     try {
       const { path } = await request('post /api/embeds', { lang: reader, body: choice });
       setCreated({ content, path });
-      await mutate(address('/api/embeds'));
+      void mutate(address('/api/embeds'));
+      return embedSnippet(format, base + path, choice, size);
     } catch (cause) {
       setFailure({ content, message: messageOf(cause) });
+      return null;
     }
   };
   return (
-    <section aria-label={t('embed.snippet')}>
-      <div className="mb-2 flex flex-wrap items-center gap-3 [&>.seg]:flex-wrap">
-        <h3 className="font-head">{t('embed.snippet')}</h3>
-        <Segments
-          label={t('embed.snippet')}
-          values={formats}
-          chosen={format}
-          choose={setFormat}
-          textOf={(each) => t(`embed.format.${each}`)}
-        />
-        {html === null ? (
-          <Button className="primary ml-auto" disabled={!mayCreate} onClick={() => void create()}>
-            {t(allowSite === null ? 'embed.create' : 'embed.create-allow')}
-          </Button>
-        ) : (
-          <CopyButton text={html} className="primary ml-auto" />
-        )}
-      </div>
+    <section aria-label={t('embed.snippet')} className="grid grid-cols-1 gap-2">
+      {mayCreate && (
+        <div className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-3">
+          <Choice
+            label={t('embed.format')}
+            value={format}
+            options={formats.map((each) => [each, t(`embed.format.${each}`)])}
+            onChange={setFormat}
+          />
+          <CopyButton
+            text={html}
+            prepare={html === null || allowSite !== null ? create : undefined}
+            label={allowSite === null ? undefined : t('embed.allow-copy')}
+            className="primary min-w-28 justify-center"
+          />
+        </div>
+      )}
       {html === null ? (
-        <p className="text-ink-2">{t(mayCreate ? 'embed.create-note' : 'embed.create-forbidden')}</p>
+        <p className="note">{t(mayCreate ? 'embed.create-note' : 'embed.create-forbidden')}</p>
       ) : (
-        <pre className="well" data-testid="snippet">
+        <pre className="well break-all select-all" data-testid="snippet">
           {html}
         </pre>
       )}
       {html !== null && format === 'image' && (
         // oxlint-disable-next-line nextjs/no-img-element -- it shows the very image that other pages get
         <img
-          className="mt-3 max-w-full"
+          className="max-w-full"
           src={withBasePath(html.slice(base.length))}
           srcSet={`${withBasePath(html.slice(base.length))} 2x`}
           alt={size.title}
         />
       )}
-      {html === null && failure?.content === content && (
-        <Failure message={failure.message} className="mt-1" />
-      )}
+      {html === null && failure?.content === content && <Failure message={failure.message} />}
     </section>
   );
 };

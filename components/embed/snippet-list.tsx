@@ -87,9 +87,9 @@ export const SnippetList = () => {
   const ago = (at: string): string =>
     now === 0 ? '' : t('consensus.ago', { agoMs: Math.max(0, now - Date.parse(at)) });
   return (
-    <section aria-label={t('embed.list')}>
+    <section aria-label={t('embed.list')} className="mt-6">
       <div className="head">
-        <h3 className="font-head">{t('embed.list')}</h3>
+        <h2 className="font-head">{t('embed.list')}</h2>
         <span className="note">{snippets.length}</span>
       </div>
       <Table

@@ -1,10 +1,11 @@
 import { Choice } from '#components/marks/choice.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { UNITS } from '#lib/model/series/unit.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
 import { formatRange, rangePresets } from '#lib/view/time-range.ts';
 
-import { Length } from './snippet-parts.tsx';
+import { Length, Typed } from './snippet-parts.tsx';
 
 export const MAX_RANGE_MS = 31 * DAY_MS;
 const RANGES = rangePresets(null)
@@ -28,6 +29,25 @@ export const LookFields = ({ form, change }: { form: Form; change: Change }) => 
   const same = (values: readonly string[]) => values.map((value) => [value, value] as const);
   return (
     <>
+      {form.panel === 'chart' && (
+        <>
+          {' '}
+          <Typed
+            label={t('dashboards.panel-title')}
+            value={form.title ?? ''}
+            onCommit={(title) => change({ title: title.trim() || null })}
+          />
+          <Choice
+            label={t('dashboards.unit')}
+            value={form.unit ?? ''}
+            options={[
+              ['', t('dashboards.unit-auto')],
+              ...UNITS.map((unit) => [unit, t(`embed.unit.${unit}`)] as const),
+            ]}
+            onChange={(unit) => change({ unit: unit || null })}
+          />
+        </>
+      )}
       <Choice
         label={t('embed.range-label')}
         value={form.range ?? ''}
@@ -84,6 +104,7 @@ export const LookFields = ({ form, change }: { form: Form; change: Change }) => 
         onChange={(header) => change({ header: header || null })}
       />
       <Length
+        key={`width ${form.panel}`}
         label={t('embed.width')}
         value={form.width}
         least={280}

@@ -26,10 +26,7 @@ export const Preview = ({
   const width = Number(wanted) || room;
   const scale = room === 0 ? 1 : Math.min(1, room / width, MAX_HEIGHT / height);
   return (
-    <section aria-label={t('embed.preview')}>
-      <h3 className="mb-2 font-head">
-        {t('embed.preview')} {scale < 1 && <span className="note">{Math.round(100 * scale)}%</span>}
-      </h3>
+    <section aria-label={t('embed.preview')} className="lg:sticky lg:top-0">
       <div ref={stage} className="embed-stage" data-theme={choice.theme} lang={localeOf(lang)}>
         <div
           className="mx-auto max-w-full overflow-clip"
@@ -53,6 +50,11 @@ export const Preview = ({
           </div>
         </div>
       </div>
+      {scale < 1 && (
+        <p className="note mt-1">
+          {t('embed.preview')} {Math.round(100 * scale)}%
+        </p>
+      )}
     </section>
   );
 };

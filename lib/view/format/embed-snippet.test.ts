@@ -13,7 +13,7 @@ test('keeps the content of the URL, and applies the selected look and size', () 
   assert.equal(
     embedSnippet('html', ADDRESS, STYLE, SIZE),
     `<iframe src="https://quorate.example/embed/cluster?cluster=kv&amp;range=6h&amp;theme=auto&amp;token=1.a&amp;refresh=10s"
-  width="640" height="196" style="border:0" loading="lazy"
+  width="640" height="196" style="border:0;color-scheme:normal" loading="lazy"
   title="kv"></iframe>`,
   );
 });

@@ -59,9 +59,9 @@ interface Frame {
 }
 
 /** The HTML of a frame that shows a URL. */
-export const frameHtml = (url: string, { width, height, title }: Frame): string =>
+export const frameHtml = (url: string, { width, height, title }: Frame, style = 'border:0'): string =>
   `<iframe src="${toMarkup(url)}"
-  width="${toMarkup(width)}" height="${toMarkup(height)}" style="border:0" loading="lazy"
+  width="${toMarkup(width)}" height="${toMarkup(height)}" style="${style}" loading="lazy"
   title="${toMarkup(title)}"></iframe>`;
 
 /**
@@ -90,5 +90,10 @@ export const embedSnippet = (
   }
   if (format === 'badge')
     return `[![${title.replaceAll(/[[\]\\]/g, '\\$&')}](${base}/embed/cluster/badge${search})](${href})`;
-  return frameHtml(href, { width, height, title });
+  // Browsers paint a frame white if its color scheme isn't that of its content. `normal` leaves the visitor's theme alone.
+  return frameHtml(
+    href,
+    { width, height, title },
+    `border:0;color-scheme:${look.theme === 'auto' ? 'normal' : 'light'}`,
+  );
 };

@@ -3,6 +3,7 @@ import type { LogLinesDto } from '#lib/logs/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { expect, test } from './sample.ts';
+import { unfold } from './unfold.ts';
 
 test('two clicks lead from the headline to a failed request, the hop where it failed, and that node’s log then', async ({
   page,
@@ -23,6 +24,7 @@ test('two clicks lead from the headline to a failed request, the hop where it fa
     .getByRole('link', { name: /^Incident \d+$/ })
     .first()
     .click();
+  await unfold(page, 'Requests, logs');
   const requests = page.getByTestId('failed-requests').filter({ hasText: dead });
   await requests.getByRole('link').first().click();
 

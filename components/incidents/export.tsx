@@ -46,7 +46,7 @@ const Markdown = ({ incident, text }: { incident: IncidentPageDto; text: string 
   );
 };
 
-/** The incident as Markdown for a post-mortem. Without HTTPS, browsers offer no clipboard, so it can also be shown. */
+/** The incident as Markdown for a post-mortem. */
 export const ReportButtons = ({ incident }: { incident: IncidentPageDto }) => {
   const t = useTranslations();
   const text = useReport(incident);

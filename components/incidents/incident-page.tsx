@@ -101,7 +101,7 @@ const Links = ({ incident: { since, endedAt, at } }: { incident: IncidentPageDto
   const minutes = Math.ceil((Date.parse(endedAt ?? at) - Date.parse(since)) / 60_000) + 1;
   const query = new URLSearchParams({ range: `${minutes}m`, ...(endedAt !== null && { at: endedAt }) });
   return (
-    <p className="flex flex-wrap gap-x-4 border-t border-line py-2">
+    <p className="flex flex-wrap gap-x-4">
       {(['logs', 'traces', 'explore'] as const).map((page) => (
         <Link key={page} href={`/${page}?${query.toString()}`} className="quiet">
           {t(`incidents.open-${page}`)}
@@ -113,7 +113,7 @@ const Links = ({ incident: { since, endedAt, at } }: { incident: IncidentPageDto
 
 /** Requests that failed on the nodes of the incident, and what their logs say. */
 const Signals = ({ incident: { nodes, since, endedAt } }: { incident: IncidentPageDto }) => (
-  <div className="mt-6 grid gap-6">
+  <div className="mt-4 grid gap-6 empty:hidden">
     {nodes.slice(0, MAX_NODES).map((node) => (
       <NodeSignals
         key={node}
@@ -154,8 +154,10 @@ const Details = ({ incident, refresh }: { incident: IncidentPageDto; refresh: ()
           <Evidence explanation={explanation} />
         </Folded>
       )}
-      <Links incident={incident} />
-      <Signals incident={incident} />
+      <Folded title={t('incidents.signals')}>
+        <Links incident={incident} />
+        <Signals incident={incident} />
+      </Folded>
     </>
   );
 };

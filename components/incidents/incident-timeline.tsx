@@ -6,30 +6,38 @@ import { LoadingChart } from '#components/shell/failure.tsx';
 import { MomentProvider } from '#components/shell/instant.tsx';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
-import type { Effect } from '#lib/model/clusters/finding.ts';
 import { memberName } from '#lib/model/clusters/member-name.ts';
-import { effectDuring } from '#lib/model/clusters/uptime.ts';
 import { bandOf } from '#lib/model/state-shapes.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
+import { NO_LEADER, writeBands } from '#lib/view/write-bands.ts';
 import type { NameOf } from '#lib/model/titles.ts';
 
 const MAX_LANES = 5;
-/** The lane of writes shows only whether they work, not how close the cluster is to failing. */
-const MARK_OF_EFFECT: Readonly<Partial<Record<Effect, string>>> = {
-  'stops-writes': 'down',
-  'stops-some-writes': 'suspect',
-  hides: 'unknown',
-};
-const LEGEND = [
-  ['leader', 'ui.role.leader'],
-  ['follower', 'ui.role.follower'],
-  ['up', 'incidents.writes-work'],
-  ['suspect', 'incidents.some-writes-fail'],
-  ['down', 'incidents.writes-fail'],
-] as const;
+const SECTIONS = ['incidents.writes', 'incidents.roles', 'alerts.title'] as const;
+/** A color means something else in each section. */
+const LEGENDS = {
+  'incidents.writes': [
+    ['up', 'incidents.writes-work'],
+    [NO_LEADER, 'ui.no-leader'],
+    ['suspect', 'incidents.some-writes-fail'],
+    ['down', 'incidents.writes-fail'],
+  ],
+  'incidents.roles': [
+    ['leader', 'ui.role.leader'],
+    ['follower', 'ui.role.follower'],
+    ['candidate', 'ui.role.candidate'],
+    ['down', 'ui.state.down'],
+  ],
+  'alerts.title': [
+    ['pending', 'alerts.pending'],
+    ['warning', 'alerts.warning'],
+    ['critical', 'alerts.critical'],
+    ['suppressed', 'alerts.suppressed'],
+  ],
+} as const;
 
 export interface Period {
   readonly from: Ms;
@@ -55,7 +63,7 @@ const readLanes = async (
 
 const sectionsOf = (
   lanes: TimelineDto['lanes'],
-  { summary, clusters, alerts, nodes }: IncidentPageDto,
+  { summary, clusters, alerts, nodes, history, isHistoryCut }: IncidentPageDto,
   nameOf: NameOf,
 ) => {
   const byKey = new Map(lanes.map(({ kind, subject, segments }) => [`${kind} ${subject}`, segments]));
@@ -71,23 +79,27 @@ const sectionsOf = (
       ? {
           name: memberName(subject.slice(0, subject.indexOf('/')), nameOf('node', name), ofMembers),
           isNews,
-          segments: [...segments, ...of('state', name).filter(({ value }) => value === 'down')],
+          bands: [...segments, ...of('state', name).filter(({ value }) => value === 'down')].map((each) =>
+            bandOf(each, each.value),
+          ),
         }
       : [];
   });
+  const eventsOf = (id: string): IncidentPageDto['history'] => {
+    const own = history.filter(({ cluster }) => cluster === id);
+    // The election after the last loss may be in the part that is missing.
+    return isHistoryCut ? own.slice(0, own.findLastIndex(({ kind }) => kind === 'leader.elected') + 1) : own;
+  };
   return {
     'incidents.writes': [...ids].map((id) => ({
       name: nameOf('cluster', id),
-      segments: of('level', id).map((each) => ({
-        ...each,
-        value: MARK_OF_EFFECT[effectDuring(each)] ?? 'up',
-      })),
+      bands: writeBands(of('level', id), eventsOf(id)),
     })),
     'incidents.roles': members.length > MAX_LANES ? members.filter(({ isNews }) => isNews) : members,
     'alerts.title': [...Map.groupBy(alerts, ({ rule }) => rule)].map(([name, own]) => ({
       name,
-      segments: own.flatMap(({ id, severity }) =>
-        of('alert', id).map((each) => (each.value === 'firing' ? { ...each, value: severity } : each)),
+      bands: own.flatMap(({ id, severity }) =>
+        of('alert', id).map((each) => bandOf(each, each.value === 'firing' ? severity : each.value)),
       ),
     })),
   };
@@ -115,21 +127,19 @@ export const IncidentTimeline = ({
   const nameOf = useNameOf();
   const sections = sectionsOf(data?.lanes ?? [], incident, nameOf);
   if (data === undefined) return <LoadingChart error={error} className="h-64" />;
-  const rows = (['incidents.writes', 'incidents.roles', 'alerts.title'] as const).flatMap(
-    (code): LaneRow[] => {
-      const { length: count } = sections[code];
-      const heading =
-        count > MAX_LANES ? `${t(code)} (${t('ui.of-count', { shown: MAX_LANES, count })})` : t(code);
-      const lanes = sections[code].slice(0, MAX_LANES).map(({ name, segments }, i) => ({
-        id: `${code} ${i}`,
-        name,
-        bands: segments.map((segment) => ({ ...bandOf(segment, segment.value), title: name })),
-      }));
-      const isOfOne = code === 'incidents.roles' && incident.clusters.length > 1;
-      const text = isOfOne ? nameOf('cluster', cluster ?? '') : undefined;
-      return count === 0 ? [] : [{ id: code, name: heading, look: 'heading', text }, ...lanes];
-    },
-  );
+  const rows = SECTIONS.flatMap((code): LaneRow[] => {
+    const { length: count } = sections[code];
+    const heading =
+      count > MAX_LANES ? `${t(code)} (${t('ui.of-count', { shown: MAX_LANES, count })})` : t(code);
+    const lanes = sections[code].slice(0, MAX_LANES).map(({ name, bands }, i) => ({
+      id: `${code} ${i}`,
+      name,
+      bands: bands.map((band) => ({ ...band, title: name })),
+    }));
+    const isOfOne = code === 'incidents.roles' && incident.clusters.length > 1;
+    const text = isOfOne ? nameOf('cluster', cluster ?? '') : undefined;
+    return count === 0 ? [] : [{ id: code, name: heading, look: 'heading', text }, ...lanes];
+  });
   return (
     <MomentProvider value={incident.state === 'open' ? null : iso(data.to)}>
       <LanesChart
@@ -140,11 +150,22 @@ export const IncidentTimeline = ({
         pick={{ at: moment, choose: onSelect }}
         data-testid="incident-timeline"
       />
-      <div className="flex flex-wrap gap-x-4 text-12 text-ink-2">
-        {LEGEND.map(([state, code]) => (
-          <LaneSwatch key={state} state={state} word={t(code)} />
-        ))}
-      </div>
+      {SECTIONS.map((section) => {
+        const drawn = new Set(
+          sections[section].slice(0, MAX_LANES).flatMap(({ bands }) => bands.map(({ state }) => state)),
+        );
+        const entries = LEGENDS[section].filter(([state]) => drawn.has(state));
+        return (
+          entries.length > 0 && (
+            <div key={section} className="flex flex-wrap gap-x-4 text-12 text-ink-2">
+              <span className="min-w-12 text-ink-3">{t(section)}</span>
+              {entries.map(([state, code]) => (
+                <LaneSwatch key={state} state={state} word={t(code)} />
+              ))}
+            </div>
+          )
+        );
+      })}
     </MomentProvider>
   );
 };

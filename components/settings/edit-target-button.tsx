@@ -2,6 +2,7 @@ import dynamic from 'next/dynamic';
 
 import { DialogButton } from '#components/shell/dialog.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { isCheck } from '#lib/model/targets/target-kinds.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 
 import type { WriteSettings } from './write-check-fields.tsx';
@@ -29,6 +30,37 @@ export const EditTargetButton = ({
         <EditTarget
           target={target}
           proposed={proposed}
+          onSaved={() => {
+            close();
+            onSaved();
+          }}
+        />
+      )}
+    </DialogButton>
+  );
+};
+
+/** Adds a check that begins with the settings of this one. Nothing for other targets. */
+export const DuplicateCheckButton = ({
+  target,
+  onSaved,
+}: {
+  target: AddedTargetsDto['targets'][number];
+  onSaved: () => void;
+}) => {
+  const t = useTranslations();
+  if (!isCheck(target.kind)) return null;
+  return (
+    <DialogButton
+      label={t('ui.watch.duplicate')}
+      title={t('ui.watch.duplicate-title', { name: target.name })}
+      shape="drawer"
+    >
+      {(close) => (
+        <EditTarget
+          target={target}
+          proposed={{}}
+          isCopy
           onSaved={() => {
             close();
             onSaved();

@@ -1,10 +1,14 @@
 import { useState } from 'react';
+import { toast } from 'sonner';
 
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 import { TitleField } from '#components/titles/title-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { SECRET } from '#lib/model/rights/secret.ts';
+import { nameFromTitle } from '#lib/model/targets/suggested-name.ts';
 import { defaultIntervalMs } from '#lib/model/targets/suggested-interval.ts';
 import { isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl, urlSchemeOf } from '#lib/model/targets/target-url.ts';
@@ -18,6 +22,8 @@ import type { Credentials } from './credential-fields.tsx';
 import { DependencyField } from './dependency-field.tsx';
 import { IntervalField } from './interval-field.tsx';
 import { KeepMetricsField } from './keep-metrics-field.tsx';
+import { NameFields } from './name-fields.tsx';
+import type { Names } from './name-fields.tsx';
 import { ReadCheckField } from './read-check-field.tsx';
 import { SensitivityFields } from './sensitivity-fields.tsx';
 import type { Sensitivity } from './sensitivity-fields.tsx';
@@ -29,14 +35,21 @@ import type { WriteSettings } from './write-check-fields.tsx';
 export const EditTarget = ({
   target,
   proposed,
+  isCopy = false,
   onSaved,
 }: {
   target: AddedTargetsDto['targets'][number];
   proposed: WriteSettings;
+  /** Whether it is saved as another target, which gets none of the secrets. */
+  isCopy?: boolean;
   onSaved: () => void;
 }) => {
   const t = useTranslations();
-  const [title, setTitle] = useState<string>();
+  const { clusters, naming } = useSnapshot();
+  const [names, setNames] = useState<Names>({});
+  const { title } = names;
+  const taken = [target.name, ...clusters.map(({ id }) => id), ...Object.keys(naming.checks)];
+  const name = names.name ?? nameFromTitle(title ?? '', taken) ?? nameFromTitle(target.name, taken) ?? '';
   const defaultMs = defaultIntervalMs(target.kind);
   const storedUrl = `${urlSchemeOf(target)}://${target.address}${target.path}`;
   const [url, setUrl] = useState(storedUrl);
@@ -51,7 +64,7 @@ export const EditTarget = ({
   const [write, setWrite] = useState(proposed);
   // Undefined: the stored ones stay.
   const [credentials, setCredentials] = useState<Credentials | undefined>(
-    target.hasCredentials ? undefined : {},
+    target.hasCredentials && !isCopy ? undefined : {},
   );
   const parsed = parseTargetUrl(url, urlSchemeOf(target));
   const { scheme } = parsed.ok ? parsed.url : target;
@@ -70,31 +83,56 @@ export const EditTarget = ({
     return { scheme, address, path };
   };
   const { error, isBusy, submit } = useSubmit(async () => {
-    await request('put /api/targets/{target}', {
-      target: target.id,
-      body: {
-        title: title?.trim(),
-        ...changedPlace(),
-        intervalMs,
-        zone,
-        dependsOn,
-        keepMetrics,
-        readIntervalMs,
-        ...check,
-        ...vantage,
-        ...sensitivity,
-        ...write,
-        credentials,
-      },
-    });
+    const body = {
+      title: title?.trim(),
+      ...changedPlace(),
+      intervalMs,
+      zone,
+      dependsOn,
+      keepMetrics,
+      readIntervalMs,
+      ...check,
+      ...vantage,
+      ...sensitivity,
+      ...write,
+      credentials,
+    };
+    if (isCopy) {
+      if ([SECRET, encodeURI(SECRET)].some((mask) => url.includes(mask)))
+        throw new Error(t('ui.watch.copy-secrets'));
+      await request('post /api/targets', {
+        body: {
+          ...target,
+          ...body,
+          name,
+          credentials: takesCredentials(target.kind) ? credentials : undefined,
+        },
+      });
+      toast(t('ui.watch.added', { address: body.address ?? target.address, name: body.title || name }));
+    } else await request('put /api/targets/{target}', { target: target.id, body });
     onSaved();
   });
   return (
     <form className="grid gap-3" onSubmit={submit}>
-      <div className="grid gap-1">
-        <TitleField id={target.name} value={title ?? target.title ?? ''} onChange={setTitle} />
-        <p className="note">{t('titles.id-stays', { id: target.name })}</p>
-      </div>
+      {isCopy ? (
+        <NameFields
+          name={name}
+          title={title ?? ''}
+          onChange={(change) => setNames({ ...names, ...change })}
+        />
+      ) : (
+        <div className="grid gap-1">
+          <TitleField
+            id={target.name}
+            value={title ?? target.title ?? ''}
+            onChange={(typed) => setNames({ title: typed })}
+          />
+          <p className="note">{t('titles.id-stays', { id: target.name })}</p>
+        </div>
+      )}
+      {isCopy && target.hasCredentials && (
+        <p className="text-12 text-suspect-ink">{t('ui.watch.copy-secrets')}</p>
+      )}
       <Field label={t('ui.watch.address')}>
         <input className="field font-mono" value={url} onChange={(event) => changeUrl(event.target.value)} />
       </Field>
@@ -133,7 +171,7 @@ export const EditTarget = ({
       {target.kind === 'patroni' && credentials !== undefined && (
         <DatabaseLoginFields value={credentials} onChange={setCredentials} />
       )}
-      {!isScraped(target.kind) && (
+      {!isScraped(target.kind) && !isCopy && (
         <SensitivityFields target={target} changed={sensitivity} onChange={setSensitivity} />
       )}
       {credentials === undefined ? (
@@ -150,10 +188,10 @@ export const EditTarget = ({
           />
         )
       )}
-      <Button type="submit" className="primary justify-self-start" disabled={isBusy}>
-        {t('ui.watch.save')}
-      </Button>
       <Failure message={error} />
+      <Button type="submit" className="primary justify-self-start" disabled={isBusy}>
+        {isCopy ? t('ui.watch.do', { name }) : t('ui.watch.save')}
+      </Button>
     </form>
   );
 };

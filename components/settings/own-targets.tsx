@@ -1,5 +1,3 @@
-import { toast } from 'sonner';
-
 import { useIsReadOnly } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
@@ -15,10 +13,9 @@ import { address } from '#lib/view/api.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { WatchAddress } from './add-address.tsx';
-import { EditTargetButton } from './edit-target-button.tsx';
+import { DuplicateCheckButton, EditTargetButton } from './edit-target-button.tsx';
+import { RemoveTargetButton } from './remove-target-button.tsx';
 import { TargetKind } from './target-kind.tsx';
-
-const UNDO_MS = 10_000;
 
 /** Targets that were added here and not in a configuration file. Read-only if the page shows a past time. */
 export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
@@ -32,20 +29,6 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
   };
   const pause = (target: string, isPaused: boolean): void => {
     request('put /api/targets/{target}', { target, body: { isPaused } }).then(changed, showFailure);
-  };
-  const remove = (id: string, address: string): void => {
-    const undo = (): void => {
-      request('post /api/targets/{target}/restore', { target: id }).then(changed, showFailure);
-    };
-    request('delete /api/targets/{target}', { target: id })
-      .then(() =>
-        toast(t('ui.watch.removed', { address }), {
-          duration: UNDO_MS,
-          action: { label: t('ui.undo'), onClick: undo },
-        }),
-      )
-      .then(changed)
-      .catch(showFailure);
   };
   const targets = data?.targets ?? [];
   if (isReadOnly && targets.length === 0) return null;
@@ -110,17 +93,17 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                     <td className="num text-ink-2 max-sm:hidden">{since(addedAt)}</td>
                     {!isReadOnly && (
                       <td className="num">
-                        <span className="inline-flex gap-2 max-sm:flex-col max-sm:py-2">
+                        <span className="inline-flex gap-2 max-xl:flex-col max-xl:py-2">
                           <EditTargetButton target={target} onSaved={changed} />
+                          <DuplicateCheckButton target={target} onSaved={changed} />
                           <Button onClick={() => pause(id, !isPaused)}>
                             {t(isPaused ? 'ui.watch.resume' : 'ui.watch.pause')}
                           </Button>
-                          <Button
-                            aria-label={t('ui.watch.remove-name', { address, name })}
-                            onClick={() => remove(id, address)}
-                          >
-                            {t('ui.watch.remove')}
-                          </Button>
+                          <RemoveTargetButton
+                            target={target}
+                            isLast={targets.every((other) => other.id === id || other.name !== name)}
+                            onChange={changed}
+                          />
                         </span>
                       </td>
                     )}

@@ -6,7 +6,7 @@ import { ForEditors } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
-import { Failure } from '#components/shell/failure.tsx';
+import { Failure, showFailure } from '#components/shell/failure.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useBaseUrl } from '#components/shell/use-base-url.ts';
 import { useTimes } from '#components/shell/use-times.ts';
@@ -20,6 +20,7 @@ import { DeleteButton } from './change-form.tsx';
 import { FrameSnippet } from './frame-snippet.tsx';
 import { NoticeForm, UpdateForm } from './notice-form.tsx';
 import { PageForm } from './page-form.tsx';
+import { takeOff } from './take-off.tsx';
 import { useStatusPages } from './use-status-pages.ts';
 
 const NOTICES_AT_ONCE = 10;
@@ -59,6 +60,7 @@ const NoticeRow = ({ page, notice }: { page: StatusPage; notice: Notice }) => {
 
 const PageSection = ({ page, notices }: { page: StatusPage; notices: readonly Notice[] }) => {
   const t = useTranslations();
+  const { refresh } = useStatusPages();
   const base = useBaseUrl();
   const { clusters, naming } = useSnapshot();
   const [shown, setShown] = useState(NOTICES_AT_ONCE);
@@ -93,7 +95,16 @@ const PageSection = ({ page, notices }: { page: StatusPage; notices: readonly No
             {group && <span className="text-ink-2">{group} ▸ </span>}
             {name} <span className="note">{cluster}</span>{' '}
             {!clusters.some((each) => each.id === cluster) && (
-              <span className="text-suspect-ink">{t('incidents.state.unmonitored')}</span>
+              <>
+                <span className="text-suspect-ink">{t('incidents.state.unmonitored')}</span>{' '}
+                {components.length > 1 && (
+                  <ForEditors>
+                    <Button onClick={() => void takeOff(page, cluster).then(refresh, showFailure)}>
+                      {t('status.take-off')}
+                    </Button>
+                  </ForEditors>
+                )}
+              </>
             )}
           </li>
         ))}

@@ -40,9 +40,17 @@ const component = (
 <p class="row note"><span>${days[0]?.date ?? ''}</span> <span>${uptime(uptimePercent)}</span> <span>${t('status.today')}</span></p></li>`;
 };
 
+/** Leaves out the first days if nothing was observed on them, as on a new page. */
+const sinceObserved = (components: PublicStatus['components']): PublicStatus['components'] => {
+  const first = components[0]?.days.findIndex((_, i) =>
+    components.some(({ days }) => days[i]?.uptimePercent != null),
+  );
+  return components.map((each) => ({ ...each, days: each.days.slice(Math.max(0, first ?? 0)) }));
+};
+
 /** Components without a group come first. Groups follow in the order of their first components. */
 const componentSections = ({ components }: PublicStatus, t: Translate): Markup[] =>
-  [...Map.groupBy(components, ({ group }) => group ?? null)]
+  [...Map.groupBy(sinceObserved(components), ({ group }) => group ?? null)]
     .sort(([a], [b]) => Number(a !== null) - Number(b !== null))
     .map(
       ([group, own]) =>

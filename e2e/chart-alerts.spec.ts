@@ -15,6 +15,7 @@ import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
+import { unfold } from './unfold.ts';
 
 test.skip(
   noEtcd !== null || isMissing('prometheus-node-exporter'),
@@ -103,6 +104,7 @@ const tryThresholds = async (page: Page, { name, shown, href }: Chart, at?: stri
   const value = Number(digits.replaceAll(',', ''));
   const step = 10 ** -(digits.split('.')[1]?.length ?? 0);
   await openPage(page, product.url + href);
+  await unfold(page, 'PromQL');
   for (const [threshold, count] of [
     [value + step, 0],
     [value - step, 1],
@@ -121,6 +123,8 @@ const tryThresholds = async (page: Page, { name, shown, href }: Chart, at?: stri
 
 const save = async (page: Page, name: string): Promise<void> => {
   await field(page, 'Rule').fill(name);
+  await expect(field(page, 'For')).toHaveValue('2m');
+  await field(page, 'For').fill('0s');
   await button(page, 'Save').click();
   await expect(page).toHaveURL(/rules\/ui-/);
 };
@@ -171,7 +175,7 @@ test('each chart of a member makes a rule in its own unit', async ({ page }) => 
   await page.getByLabel('Show PromQL').check();
   await expect(page.locator('[data-rule="host-disk"]')).toContainText('node_filesystem_avail_bytes');
   await openPage(page, `${product.url}/alerts`);
-  await expect(page.getByTestId('alerts')).toContainText(/[\d.]+\skB> [\d.]+\skB/);
+  await expect(page.getByTestId('alerts')).toContainText(/[\d.]+\skB, above [\d.]+\skB/);
   await saveScreenshot(page, 'alerts-with-units');
 });
 
@@ -234,6 +238,7 @@ test('the builder makes a share with two levels, a recovery and hours, and shows
   await choice(page, 'Label').fill('code');
   await choice(page, 'Value').fill('500');
   await choice(page, 'Combine').selectOption('share');
+  await unfold(page, 'More options', 'Severity');
   await field(page, 'Name of the value (optional)').fill('Failed requests');
   await expect(page.getByTestId('proposal')).toContainText(
     'about 4%. With 6%, the rule wouldn’t have fired.',
@@ -261,6 +266,11 @@ test('the builder makes a share with two levels, a recovery and hours, and shows
   const message = 'Failed requests: 4%, above 3.5%.';
   await expect(page.getByTestId('rule-message')).toContainText(message);
   await expect(page.getByTestId('backtest-sentence')).toContainText('Critical once.');
+  await expect(page.getByTestId('limits').locator('li')).toHaveText([
+    'threshold > 2.5%',
+    'critical > 3.5%',
+    'recovers at 2%',
+  ]);
   await checkPage(page, 'builder-share');
   await button(page, 'Send a test to ops').click();
   await expect.poll(() => summariesOf('Test of Requests')).toEqual([`Test: ${message}`]);
@@ -291,7 +301,7 @@ test('a built-in threshold is tuned in its unit, and write latency offers to tur
   // What a chart has filled in goes when the rule measures something else.
   await openPage(page, `${product.url}/rules/new?query=a{cluster="other"}/b&unit=s&title=Fullest+disk`);
   await choice(page, 'When').selectOption('write-latency');
-  await expect(field(page, 'Rule')).toHaveValue('WriteLatency');
+  await expect(field(page, 'Rule')).toHaveValue('Write latency');
   await expect(page.getByText('More options', { exact: true })).toBeVisible();
   await expect(page.getByTestId('result-quiet')).toContainText('Write latency needs a write check');
   await checkPage(page, 'needs-write-check');

@@ -1,5 +1,6 @@
 import { openPage } from './open-page.ts';
 import { expect, test } from './sample.ts';
+import { unfold } from './unfold.ts';
 
 test('by keyboard, a metric is found and charted, its values are read at a time, and a rule is made of it', async ({
   page,
@@ -33,6 +34,7 @@ test('by keyboard, a metric is found and charted, its values are read at a time,
 
   await page.getByRole('link', { name: 'Create alert' }).press('Enter');
   await expect(page).toHaveURL(/\/rules\/new/);
+  await unfold(page, 'PromQL');
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText('quorate_node_suspicion_phi >');
 });
 

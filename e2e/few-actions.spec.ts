@@ -13,6 +13,7 @@ import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
 import { startSite } from './servers.ts';
 import type { Site } from './servers.ts';
+import { unfold } from './unfold.ts';
 
 let product: Product;
 let site: Site;
@@ -35,6 +36,7 @@ test('from an empty start, at most eight actions deliver one’s own rule to a w
   await act(page, 8, [
     () => page.getByRole('link', { name: 'Rules', exact: true }).click(),
     () => page.getByRole('link', { name: 'New rule' }).click(),
+    () => unfold(page, 'PromQL'),
     () => page.getByRole('textbox', { name: 'Expression' }).fill('absent(backup_done)'),
     () => button(page, 'Add receiver').click(),
     () => page.locator('[name="settings.url"]').fill(receiver.url),
@@ -42,7 +44,7 @@ test('from an empty start, at most eight actions deliver one’s own rule to a w
     () => page.getByRole('main').getByRole('button', { name: 'Save' }).click(),
   ]);
   await eventually('the webhook gets the alert', () =>
-    receiver.received.some(({ body }) => body.commonLabels.alertname === 'BackupDone'),
+    receiver.received.some(({ body }) => body.commonLabels.alertname === 'Backup done'),
   );
   await expect(page.getByTestId('audience')).toHaveText('Goes to Webhook.');
 
@@ -74,7 +76,7 @@ test('from an empty start, at most four actions make a frame that works on anoth
         .click(),
     () => button(page, 'Embed').click(),
     () => page.getByLabel('Site to allow').fill(`${site.crossSite}/a/page`),
-    () => button(page, 'Allow site and create snippet').click(),
+    () => button(page, 'Allow site and copy').click(),
   ]);
   const snippet = await page.getByTestId('snippet').innerText();
   site.put('/', snippet + snippet.replace('<iframe', '<iframe sandbox="allow-scripts"'));
@@ -143,6 +145,7 @@ test.describe('with long names', () => {
       };
       await openPage(page, `${product.url}/rules/new`);
       await check('main', [390, 1024, 1440], 900);
+      await unfold(page, 'PromQL');
       await page.locator('.cm-content').fill('quorate_probe_success == 0');
       await expect(page.locator('.recharts-line path').first()).toBeAttached();
       await expect.soft(page.getByTestId('backtest')).toBeInViewport({ ratio: 0.5 });
@@ -183,6 +186,7 @@ test('the rule form says when a critical alert would reach nobody', async ({ pag
   });
   await openPage(page, `${own.url}/rules/new?expr=${encodeURIComponent('load > 1')}`);
   await expect(page.getByTestId('audience')).toContainText('Goes to chat.');
+  await unfold(page, 'Severity');
   await page.getByLabel('Critical from').fill('2');
   await expect(page.getByTestId('audience')).toContainText(
     'If critical: No receiver matches, so nobody is notified.',

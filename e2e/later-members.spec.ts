@@ -15,6 +15,7 @@ import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
+import { unfold } from './unfold.ts';
 
 /** Each place that offers **Create alert** makes a rule. Then a member joins, and only that one breaks. */
 
@@ -132,10 +133,12 @@ const checkPage = async (page: Page, name: string): Promise<void> => {
 test('a rule from any chart covers what joins later, and nothing else', async ({ page }) => {
   test.slow();
   await begin(page, '/clusters/orders', chart(page, 'host-disk'), '80%');
-  await expect(sentence(page)).toHaveText('Fullest disk of orders above 80%');
+  await expect(sentence(page)).toHaveText('Fullest disk of orders above 80% for 2 min');
   await save(page, 'ClusterDisk');
 
   await begin(page, '/clusters/orders', chart(page, 'response-time'), '900 ms');
+  await unfold(page, 'More options');
+  await expect(choice(page, 'Unit')).toBeVisible();
   await expect(choice(page, 'Unit').getByRole('option', { name: 'ms', exact: true })).toHaveCount(0);
   await checkPage(page, 'rule-from-chart');
   await save(page, 'ClusterSlow');
@@ -227,13 +230,13 @@ test('a rule from any chart covers what joins later, and nothing else', async ({
   ] as const) {
     await openPage(page, `${product.url}/rules/${id}`);
     await choice(page, 'Of').selectOption(subject);
-    await expect(sentence(page)).toContainText(` of ${subject} above`);
+    await expect(sentence(page)).toContainText(` of ${id === ofHost ? later.name : subject} above`);
     await saveChange();
   }
   expect((await product.get<RuleDto>(`/api/rules/${ofCheck}`)).labels.cluster).toBe('site-db-3');
 
   later.state.isBroken = true;
-  const disk = `Fullest disk on ${later.exporter}: 98%, above 80%.`;
+  const disk = 'Fullest disk on db-3: 98%, above 80%.';
   const slow = (node: string) => expect.stringMatching(`^Response time on ${node}: .* m?s, above 900 ms.$`);
   const expected = {
     ClusterDisk: [disk],
@@ -244,8 +247,8 @@ test('a rule from any chart covers what joins later, and nothing else', async ({
     ClusterSlow: [slow('orders-db-3')],
     CheckSlow: [slow('.*db-3')],
     ServiceErrors: [expect.stringContaining('cart')],
-    ExploreLoad: [expect.stringContaining(`${later.exporter}: 40, above 10`)],
-    PanelErrors: [expect.stringContaining(`Errors on ${later.exporter}`)],
+    ExploreLoad: [expect.stringContaining('db-3: 40, above 10')],
+    PanelErrors: [expect.stringContaining('Errors on db-3')],
   };
   const summariesOf = (name: string) =>
     receiver.received

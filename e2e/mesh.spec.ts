@@ -11,6 +11,7 @@ import { shopMetrics } from '#lib/infrastructure/testdata/istio.ts';
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
+import { unfold } from './unfold.ts';
 
 const FAILING = [
   'istio-ingressgateway>frontend',
@@ -87,6 +88,7 @@ test('failing calls lead from the Overview to the deepest service, its charts an
   await expect.poll(() => layoutFaultsOf(page)).toEqual([]);
   expect(await faultsOf(page)).toEqual([]);
   await page.getByRole('link', { name: 'Create alert' }).first().click();
+  await unfold(page, 'PromQL');
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText(
     'quorate_service_error_ratio{service="shop/paymentservice"} > 0.05',
   );

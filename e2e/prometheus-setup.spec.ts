@@ -92,15 +92,14 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   await expect(page.getByTestId('explore-series').locator('tbody tr')).toHaveCount(1);
 
   await act('create a rule', page.getByRole('link', { name: 'Create alert' }).click());
-  const expression = page.getByRole('textbox', { name: 'Expression' });
-  await expect(expression).toHaveText('node_load1 >');
-  await act('add the limit', expression.fill('node_load1 > 1000'));
+  await expect(page.getByRole('combobox', { name: 'Metric' })).toHaveValue('node_load1');
+  await act('add the limit', page.getByLabel('Threshold').fill('1000'));
   await act('save', page.getByRole('button', { name: 'Save', exact: true }).click());
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
-  await expect(page.getByRole('textbox', { name: 'Rule', exact: true })).toHaveValue('NodeLoad1');
+  await expect(page.getByRole('textbox', { name: 'Rule', exact: true })).toHaveValue('Node load1');
 
   await act('open Embed', page.getByRole('button', { name: 'Embed' }).click());
-  await act('create the snippet', page.getByRole('button', { name: 'Create snippet' }).click());
+  await act('create the snippet', page.getByRole('button', { name: 'Copy', exact: true }).click());
   const snippet = await page.getByTestId('snippet').textContent();
   expect(actions.length, actions.join(', ')).toBeLessThanOrEqual(12);
 

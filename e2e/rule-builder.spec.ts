@@ -20,6 +20,7 @@ import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
 import { openPage } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
+import { unfold } from './unfold.ts';
 
 test.skip(
   noEtcd !== null || isMissing('prometheus-node-exporter'),
@@ -110,6 +111,7 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
 
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
   await expect(choice(page, 'Of')).toHaveValue('orders');
+  await unfold(page, 'PromQL');
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText(
     'quorate_member_applied_lag{cluster="orders"} > 1000',
   );
@@ -144,7 +146,7 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
 
   const behind = await leaveBehind(etcd, product);
   const alert = await eventually('the lag is sent', () =>
-    sent().find(({ labels }) => labels.alertname === 'ReplicationLag'),
+    sent().find(({ labels }) => labels.alertname === 'Replication lag'),
   );
   expect(alert.annotations.summary).toMatch(
     new RegExp(`^Replication lag on ${behind}: 1,\\d{3} entries, above 1,000 entries\\.$`),
@@ -198,6 +200,7 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
   await page.getByRole('link', { name: 'New rule' }).click();
   await expect(choice(page, 'Value')).toHaveValue('c-1');
   await page.reload();
+  await unfold(page, 'PromQL');
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText(
     'quorate_probe_sucess{node="c-1"} > 2',
   );
@@ -206,7 +209,7 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
   await button(page, 'Save').click();
   await page.getByRole('link', { name: 'Duplicate' }).click();
   await expect(page.getByRole('textbox', { name: 'Rule', exact: true })).toHaveValue(
-    'QuorateProbeSucessCopy',
+    'Quorate probe sucess copy',
   );
   await openPage(page, `${product.url}/rules`);
   await expect(page.locator('[data-group=own]')).toContainText(/no data.*There is no metric/);

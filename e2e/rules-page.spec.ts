@@ -15,6 +15,7 @@ import { seriousFaultsOf } from './accessibility.ts';
 import { openPage, untilAlive } from './open-page.ts';
 import { expect, test } from './sample.ts';
 import type { Sample } from './sample.ts';
+import { unfold } from './unfold.ts';
 
 let product: Sample;
 test.beforeEach(({ sample }) => {
@@ -32,6 +33,7 @@ test('by keyboard, a recording rule is created in a group with its own interval,
   page,
 }) => {
   await openPage(page, `${product.url}/rules/new`);
+  await unfold(page, 'More options');
   await page.getByRole('button', { name: 'Recording', exact: true }).press('Enter');
   await expect(page.getByLabel('Severity')).toHaveCount(0);
   await expect(page.getByLabel('For', { exact: true })).toHaveCount(0);
@@ -214,6 +216,7 @@ test('a past time shows the rules that were active then', async ({ page }) => {
   await openPage(page, `${product.url}/rules/${made.id}?at=${between}`);
   await expect(page.locator('.cm-content')).toContainText('up == 0');
   await expect(page.getByText('version 1', { exact: true })).toBeVisible();
+  await unfold(page, 'More options');
   await expect(page.getByTestId('group-settings')).toContainText('every 30\u00a0s');
   await expect(page.getByRole('button', { name: /Review and save|Delete|Disable/ })).toHaveCount(0);
   await page.getByRole('tab', { name: 'YAML' }).click();

@@ -96,7 +96,7 @@ test('a check gets a title while it has a rule, an embed and a status page, and 
   const sent = await eventually('the message of the rule', async () =>
     receiver.received
       .flatMap(({ body }) => body.alerts)
-      .find(({ labels }) => labels.alertname?.includes('FailedChecks')),
+      .find(({ labels }) => labels.alertname?.includes('Failed checks')),
   );
   expect(sent.annotations.summary).toMatch(
     new RegExp(`^Failed checks in 5 min on ${TITLE}: [\\d.]+%, above 1%`),

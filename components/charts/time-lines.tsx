@@ -82,9 +82,9 @@ const TimeLines = ({
             stroke="none"
             width={unit === null && tickOf === undefined ? 52 : 76}
           />
-          {limits.map((limit) => (
+          {limits.map((limit, i) => (
             <ReferenceLine
-              key={limit.text}
+              key={i}
               y={limit.value}
               stroke={limit.stroke}
               strokeDasharray="4 3"

@@ -23,9 +23,16 @@ interface BacktestProps {
 }
 
 /** When the draft would have fired, above the same for the saved rule. */
-const Firings = ({ severity, draft, critical, saved, version, spanMs, now }: BacktestProps) => {
+const Firings = ({
+  severity,
+  draft,
+  critical,
+  saved,
+  version,
+  spanMs,
+  now,
+}: BacktestProps & { draft: PreviewDto }) => {
   const t = useTranslations();
-  if (draft === undefined) return <p className="text-ink-3">{t('ui.rules.backtest-hint')}</p>;
   const hidden = draft.bandCount - Math.min(BANDS_DRAWN, draft.bands.length);
   return (
     <>
@@ -53,11 +60,11 @@ const Firings = ({ severity, draft, critical, saved, version, spanMs, now }: Bac
 export const Backtest = (props: BacktestProps) => {
   const t = useTranslations();
   const textOf = useRangeText();
-  if (props.kind !== 'alert') return null;
+  if (props.kind !== 'alert' || props.draft === undefined) return null;
   return (
     <section className="pt-3">
       <SectionHead title={t('ui.rules.backtest')} note={textOf(props.spanMs)} />
-      <Firings {...props} />
+      <Firings {...props} draft={props.draft} />
     </section>
   );
 };

@@ -1,8 +1,10 @@
 import dynamic from 'next/dynamic';
 
 import { useTranslations } from '#components/translations.tsx';
+import { conditionOf } from '#lib/model/rules/condition.ts';
 
 import type { RuleForm } from './draft.ts';
+import { Fold } from './fold.tsx';
 import type { ExprFault } from '#components/promql/promql-field.tsx';
 
 const PromqlField = dynamic(() => import('#components/promql/promql-field.tsx'), {
@@ -10,7 +12,16 @@ const PromqlField = dynamic(() => import('#components/promql/promql-field.tsx'),
   loading: () => <div className="skeleton h-28" />,
 });
 
-/** The rule's expression, with its error below. */
+/** Whether the fields of the builder say all that the expression does. */
+const isBuilt = ({ kind, expr, quantity }: RuleForm): boolean => {
+  const subject = conditionOf(expr)?.subject;
+  return (
+    kind === 'alert' &&
+    (expr.trim() === '' || (subject !== undefined && (subject.kind !== 'query' || quantity !== '')))
+  );
+};
+
+/** The rule's expression, with its error below. It is folded away while the builder states it. */
 export const Expression = ({
   form,
   rewrites,
@@ -27,7 +38,7 @@ export const Expression = ({
 }) => {
   const t = useTranslations();
   return (
-    <>
+    <Fold title="PromQL" isNeeded={readOnly || fault !== null || !isBuilt(form)}>
       <PromqlField
         key={rewrites}
         initial={form.expr}
@@ -42,11 +53,11 @@ export const Expression = ({
         readOnly={readOnly}
       />
       {fault !== null && (
-        <p role="alert" className="mt-2 text-down-ink" data-testid="expr-error">
+        <p role="alert" className="text-down-ink" data-testid="expr-error">
           {t('ui.rules.at', { line: fault.line, column: fault.column })}:{' '}
           <span className="font-mono text-12">{fault.message}</span>
         </p>
       )}
-    </>
+    </Fold>
   );
 };

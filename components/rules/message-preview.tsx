@@ -65,7 +65,7 @@ export const MessagePreview = ({ draft, series }: { draft: RuleDraftDto; series:
   };
   if (data === undefined || error !== undefined) return <Failure message={error?.message} />;
   return (
-    <div className="min-w-0">
+    <div className="min-w-0 border-t border-line pt-4">
       <SectionHead
         title={t('builder.message')}
         note={t(current === null ? 'builder.message-example' : 'builder.message-now')}

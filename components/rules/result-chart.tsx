@@ -12,12 +12,14 @@ import { useSeriesNames } from './use-series-names.ts';
 const ResultChart = ({
   preview,
   critical,
+  recovery,
   unit,
   from,
   to,
 }: {
   preview: PreviewDto;
   critical: PreviewDto['limit'];
+  recovery: number | null;
   unit: string;
   from: number;
   to: number;
@@ -34,33 +36,52 @@ const ResultChart = ({
       return { labels, values: instants.map((at) => values.get(at) ?? null) };
     }),
   ).map((line, i) => ({ ...line, name: names[i] ?? line.name }));
-  const limits = (
-    [
-      ['ui.rules.limit', preview.limit],
-      ['ui.rules.critical-limit', critical],
-    ] as const
-  ).flatMap(([code, limit]) =>
-    limit === null
-      ? []
+  const textOf = ({ op, value }: NonNullable<PreviewDto['limit']>): string =>
+    `${op} ${thresholdText(value, unit, lang)}`;
+  const { limit } = preview;
+  const red = { stroke: 'var(--threshold)', ink: 'var(--st-down-ink)' };
+  const amber = { stroke: 'var(--st-suspect-ink)', ink: 'var(--st-suspect-ink)' };
+  const limits = [
+    limit && {
+      value: limit.value,
+      text: t('ui.rules.limit', { limit: textOf(limit) }),
+      ...(critical === null ? red : amber),
+    },
+    critical && {
+      value: critical.value,
+      text: t('ui.rules.critical-limit', { limit: textOf(critical) }),
+      ...red,
+    },
+    recovery === null
+      ? null
       : {
-          value: limit.value,
-          text: t(code, { limit: `${limit.op} ${thresholdText(limit.value, unit, lang)}` }),
-          stroke: 'var(--threshold)',
-          ink: 'var(--st-down-ink)',
+          value: recovery,
+          text: t('sentence.recovery', { threshold: thresholdText(recovery, unit, lang) }),
+          stroke: 'var(--ink-3)',
+          ink: 'var(--ink-2)',
         },
-  );
+  ].filter((each) => each !== null);
   const lastOf = (values: readonly (number | null)[]): string => {
     const last = values.at(-1);
     return last == null ? '?' : quantityText(last, unit, lang);
   };
   return (
     <>
+      {/* Within the chart, the labels of near thresholds would overlap. */}
+      <ul className="flex flex-wrap justify-end gap-x-4 text-12" data-testid="limits">
+        {limits.map(({ text, stroke, ink }) => (
+          <li key={text} className="flex items-center gap-1.5" style={{ color: ink }}>
+            <span className="w-4 border-t border-dashed" style={{ borderColor: stroke }} />
+            {text}
+          </li>
+        ))}
+      </ul>
       <TimeLines
         instants={instants}
         lines={lines}
         from={from}
         to={to}
-        limits={limits}
+        limits={limits.map((each) => ({ ...each, text: '' }))}
         {...(knownScaleOf(unit) !== undefined && {
           tickOf: (value: number) => quantityText(value, unit, lang),
         })}

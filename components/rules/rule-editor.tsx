@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { toast } from 'sonner';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { Button } from '#components/marks/button.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { ruleHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -103,7 +104,10 @@ export const RuleEditor = ({
     isLocked,
     onEdited,
   );
-  const [tab, setTab] = useState<Tab>('rule');
+  // A new rule has no tabs until one is asked for.
+  const [chosenTab, setTab] = useState<Tab | null>(null);
+  const tab = chosenTab ?? 'rule';
+  const hasTabs = rule !== null || chosenTab !== null || form.tests !== '';
   const { spanMs } = useRange();
   const [reviewing, setReviewing] = useState(false);
   const draft = draftOf(form);
@@ -142,9 +146,12 @@ export const RuleEditor = ({
   );
   const save = rule?.source === 'ui' ? () => setReviewing(true) : direct.submit;
   useSaveKey((event) => canSave && save(event));
+  const expression = (
+    <Expression form={form} rewrites={rewrites} fault={previewed.fault} readOnly={readOnly} change={change} />
+  );
   return (
     <>
-      <div className="mb-2 flex flex-wrap items-start gap-3">
+      <div className="mb-4 flex flex-wrap items-start gap-3">
         <RuleHead
           form={form}
           errors={errors}
@@ -182,15 +189,17 @@ export const RuleEditor = ({
         )}
       </div>
       <Failure message={direct.error} className="mb-3" />
-      <div className="grid gap-8 pb-4 xl:grid-cols-2">
+      <div className="grid gap-x-10 gap-y-6 pb-4 lg:grid-cols-2 xl:grid-cols-[5fr_6fr]">
         <section className="min-w-0" aria-label={t('ui.rules.tab.rule')}>
-          <RuleTabs
-            tabs={tabsOf(rule, readOnly)}
-            tab={tab}
-            choose={setTab}
-            counts={tested.tests === null ? {} : { tests: tested.tests.length }}
-          />
-          <div role="tabpanel" id="rule-panel" aria-labelledby={`tab-${tab}`}>
+          {hasTabs && (
+            <RuleTabs
+              tabs={tabsOf(rule, readOnly)}
+              tab={tab}
+              choose={setTab}
+              counts={tested.tests === null ? {} : { tests: tested.tests.length }}
+            />
+          )}
+          <div id="rule-panel" {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` })}>
             {tab === 'rule' && (
               <>
                 {!readOnly && form.kind === 'alert' && (
@@ -204,34 +213,20 @@ export const RuleEditor = ({
                     onChange={isLocked ? null : (next) => change({ overrides: next })}
                   />
                 )}
-                <Expression
-                  form={form}
-                  rewrites={rewrites}
-                  fault={previewed.fault}
-                  readOnly={readOnly}
-                  change={change}
-                />
                 {rule?.builtin ? (
-                  <p className="note mt-2">
-                    {t('overrides.note', { name: rule.name, severity: form.severity })}
-                  </p>
+                  <>
+                    {expression}
+                    <p className="note">
+                      {t('overrides.note', { name: rule.name, severity: form.severity })}
+                    </p>
+                  </>
                 ) : (
                   <RuleFields
                     form={form}
                     errors={errors}
                     readOnly={readOnly}
                     change={change}
-                    message={
-                      !readOnly &&
-                      form.kind === 'alert' &&
-                      draft.name !== '' &&
-                      previewed.preview !== undefined && (
-                        <MessagePreview
-                          draft={{ ...draft, labels: { ...group.settings.labels, ...draft.labels } }}
-                          series={previewed.preview.now}
-                        />
-                      )
-                    }
+                    expression={expression}
                     notify={
                       !isPast && (
                         <NotifyField
@@ -253,8 +248,26 @@ export const RuleEditor = ({
                         if (!isDirty) onChanged(); // it would replace what the user is typing
                       }}
                     />
+                    {!hasTabs && (
+                      <div className="flex gap-2">
+                        {(['tests', 'yaml'] as const).map((each) => (
+                          <Button key={each} onClick={() => setTab(each)}>
+                            {t(`ui.rules.tab.${each}`)}
+                          </Button>
+                        ))}
+                      </div>
+                    )}
                   </RuleFields>
                 )}
+                {!readOnly &&
+                  form.kind === 'alert' &&
+                  draft.name !== '' &&
+                  previewed.preview !== undefined && (
+                    <MessagePreview
+                      draft={{ ...draft, labels: { ...group.settings.labels, ...draft.labels } }}
+                      series={previewed.preview.now}
+                    />
+                  )}
               </>
             )}
             {tab === 'tests' && <RuleTests form={form} tested={tested} readOnly={readOnly} change={change} />}

@@ -1,18 +1,25 @@
-import { useState } from 'react';
-
 import { Field } from '#components/marks/field.tsx';
+import { Segments } from '#components/marks/segments.tsx';
 import { TextField } from '#components/marks/text-field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
-import { MISSING_DATA_POLICIES } from '#lib/model/alerts/rule-annotations.ts';
+import { MISSING_DATA_POLICIES, UNIT } from '#lib/model/alerts/rule-annotations.ts';
+import { conditionOf } from '#lib/model/rules/condition.ts';
+import { contradictedUnit } from '#lib/model/rules/quantity.ts';
 
 import { HoursField } from './builder/hours-field.tsx';
+import { LevelFields } from './builder/level-fields.tsx';
+import { QuantityFields } from './builder/quantity-fields.tsx';
 import { EMPTY_FORM } from './draft.ts';
 import type { RuleForm } from './draft.ts';
+import { Fold } from './fold.tsx';
 
+const KINDS = ['alert', 'record'] as const;
 const SEVERITIES = ['critical', 'warning', 'info'] as const;
-/** The fields that are folded away. */
+const LEVELS = ['severity', 'critical', 'recovery', 'hours'] as const;
+/** The fields under **More options**. */
 const RARE = [
+  'summary',
   'folder',
   'group',
   'owner',
@@ -24,14 +31,14 @@ const RARE = [
   'annotations',
 ] as const;
 
-/** All fields of a rule except its expression. */
+/** Whom a rule tells, and all that is folded away below that. */
 export const RuleFields = ({
   form,
   errors,
   readOnly,
   change,
   notify,
-  message,
+  expression,
   children,
 }: {
   form: RuleForm;
@@ -39,8 +46,7 @@ export const RuleFields = ({
   readOnly: boolean;
   change: (part: Partial<RuleForm>) => void;
   notify: React.ReactNode;
-  /** Shown below the summary. */
-  message: React.ReactNode;
+  expression: React.ReactNode;
   /** Shown below the folded fields. */
   children: React.ReactNode;
 }) => {
@@ -61,13 +67,24 @@ export const RuleFields = ({
   };
   const others = SEVERITIES.some((severity) => severity === form.severity) ? [] : [form.severity];
   const setCount = RARE.filter((field) => form[field] !== EMPTY_FORM[field]).length;
-  const [isOpen, setOpen] = useState(false);
+  const subject = conditionOf(form.expr)?.subject;
+  const hasQuantity =
+    isAlert &&
+    !readOnly &&
+    subject?.kind !== 'signal' &&
+    (subject !== undefined || form.quantity + form.unit !== '');
+  const hasOtherUnit =
+    hasQuantity && contradictedUnit({ expr: form.expr, annotations: { [UNIT]: form.unit } }) !== null;
   return (
-    <div className="mt-3 grid gap-3">
+    <>
+      {isAlert && <div className="mb-3 grid grid-cols-1 gap-1">{notify}</div>}
+      {expression}
       {isAlert && (
-        <>
-          <div className="grid grid-cols-2 gap-x-3 gap-y-2 sm:grid-cols-[96px_128px_minmax(0,1fr)]">
-            <TextField {...textField('forText', 'ui.rules.for')} />
+        <Fold
+          title={t('builder.levels')}
+          isNeeded={readOnly || LEVELS.some((field) => form[field] !== EMPTY_FORM[field])}
+        >
+          <div className="grid items-start gap-3 *:min-w-0 sm:grid-cols-3">
             <Field label={t('ui.rules.severity')}>
               <select
                 className="field"
@@ -87,27 +104,45 @@ export const RuleFields = ({
                 ))}
               </select>
             </Field>
-            {notify}
+            {readOnly ? (
+              <TextField {...textField('forText', 'ui.rules.for')} />
+            ) : (
+              <LevelFields form={form} change={change} />
+            )}
           </div>
           {!readOnly && (
             <HoursField form={form} error={errors.hours && t('builder.hours-wrong')} change={change} />
           )}
+        </Fold>
+      )}
+      <Fold
+        title={t('ui.rules.more-options', { count: setCount })}
+        isNeeded={!isAlert || hasOtherUnit || RARE.some((field) => field in errors)}
+      >
+        {!readOnly && (
+          <div className="flex">
+            <Segments
+              label={t('ui.rules.kind')}
+              values={KINDS}
+              chosen={form.kind}
+              choose={(kind) => change({ kind })}
+              textOf={(kind) => t(`ui.rules.kind.${kind}`)}
+            />
+          </div>
+        )}
+        {isAlert && (
           <TextField
             {...textField('summary', 'ui.rules.summary')}
             isMono={false}
             placeholder={readOnly ? '' : t('builder.own-summary')}
           />
-          {message}
-        </>
-      )}
-      <details
-        open={isOpen || !isAlert || RARE.some((field) => field in errors)}
-        onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-      >
-        <summary className="cursor-pointer text-ink-2">
-          {t('ui.rules.more-options', { count: setCount })}
-        </summary>
-        <div className="mt-3 grid gap-3 sm:grid-cols-2">
+        )}
+        {hasQuantity && (
+          <div className="grid grid-cols-2 gap-3">
+            <QuantityFields form={form} change={change} />
+          </div>
+        )}
+        <div className="grid gap-3 sm:grid-cols-2">
           <TextField {...textField('folder', 'ui.rules.folder')} isMono={false} />
           <TextField {...textField('group', 'ui.rules.group')} isMono={false} />
           {isAlert && (
@@ -140,7 +175,7 @@ export const RuleFields = ({
           {isAlert && <TextField {...textField('annotations', 'ui.rules.annotations')} rows={2} />}
         </div>
         {children}
-      </details>
-    </div>
+      </Fold>
+    </>
   );
 };

@@ -1,4 +1,3 @@
-import { Segments } from '#components/marks/segments.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { MessageCode } from '#lib/messages/message.ts';
@@ -6,8 +5,6 @@ import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
 import type { RuleForm } from './draft.ts';
 import { groupTitle } from './label-text.ts';
-
-const KINDS = ['alert', 'record'] as const;
 
 /** The name, kind, source and status of a rule. */
 export const RuleHead = ({
@@ -42,17 +39,10 @@ export const RuleHead = ({
         ) : (
           <>
             <h1 className="sr-only">{form.name === '' ? t('ui.rules.new') : form.name}</h1>
-            <Segments
-              label={t('ui.rules.kind')}
-              values={KINDS}
-              chosen={form.kind}
-              choose={(kind) => change({ kind })}
-              textOf={(kind) => t(`ui.rules.kind.${kind}`)}
-            />
             <input
               className="field verdict max-w-[420px]"
               aria-label={t('ui.rules.name')}
-              placeholder={form.kind === 'alert' ? t('ui.rules.name') : 'cluster:metric:sum'}
+              placeholder={form.kind === 'alert' ? t('ui.rules.new') : 'cluster:metric:sum'}
               aria-invalid={fault !== undefined}
               {...(fault === undefined ? {} : { 'aria-describedby': 'name-fault' })}
               value={form.name}
@@ -60,7 +50,7 @@ export const RuleHead = ({
             />
           </>
         )}
-        {isReadOnly && form.kind === 'record' && <span className="tag">{t('ui.rules.kind.record')}</span>}
+        {form.kind === 'record' && <span className="tag">{t('ui.rules.kind.record')}</span>}
         {rule !== null && <span className="tag">{t(`ui.rules.source.${rule.source}`)}</span>}
         {isReadOnly && rule?.source !== 'builtin' && <span className="tag">{t('ui.rules.read-only')}</span>}
         {rule !== null && <span className="tag">{t('ui.rules.version', { version: rule.version })}</span>}

@@ -6,6 +6,7 @@ import { useText, useTranslations } from '#components/translations.tsx';
 import type { PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
 import { basicUnitOf } from '#lib/dashboards/units.ts';
 import { comparedPart } from '#lib/model/rules/comparison.ts';
+import { recoveryOf } from '#lib/model/rules/levels.ts';
 import { quantityOf } from '#lib/model/rules/quantity.ts';
 import { scaleOf } from '#lib/model/units/scales.ts';
 
@@ -57,12 +58,28 @@ export const RuleResult = ({
   const { unit, subject } = quantityOf(draft);
   const preview = isComplete ? results.preview : values;
   if (error !== null) return <Failure message={error} />;
+  if (draft.expr === '')
+    return (
+      <p className="grid h-56 place-items-center rounded-3 border border-dashed border-line-2 p-6 text-center text-ink-2">
+        {t('builder.hint')}
+      </p>
+    );
   return (
     <>
-      {!isComplete && (
-        <p className="text-ink-2">{t(draft.expr === '' ? 'builder.hint' : 'builder.hint-threshold')}</p>
-      )}
+      {!isComplete && <p className="text-ink-2">{t('builder.hint-threshold')}</p>}
       {preview !== undefined && <Cautions draft={draft} preview={preview} />}
+      {preview !== undefined && preview.series.length > 0 && (
+        <div className="mb-3">
+          <ResultChart
+            preview={preview}
+            critical={critical?.limit ?? null}
+            recovery={recoveryOf(draft)?.threshold ?? null}
+            unit={unit}
+            from={now - spanMs}
+            to={now}
+          />
+        </div>
+      )}
       {preview !== undefined && (isComplete || preview.now.length === 0) && (
         <ResultNow
           kind={draft.kind}
@@ -75,17 +92,6 @@ export const RuleResult = ({
       )}
       {subject?.kind === 'signal' && preview?.missing[0]?.code.startsWith('rule.needs.') && (
         <SignalSetup subject={subject} />
-      )}
-      {preview !== undefined && preview.series.length > 0 && (
-        <div className="mt-2">
-          <ResultChart
-            preview={preview}
-            critical={critical?.limit ?? null}
-            unit={unit}
-            from={now - spanMs}
-            to={now}
-          />
-        </div>
       )}
     </>
   );

@@ -18,12 +18,13 @@ const ROWS = 18;
 /** An example test for the user to complete. */
 const exampleOf = ({ kind, name, expr, labels, severity }: RuleForm): string => {
   const metric = /[a-zA-Z_:][a-zA-Z0-9_:]*(?=\{|\[|\s|$)/.exec(expr)?.[0] ?? 'up';
+  const scalar = (text: string): string => (/^[a-z][\w ]*$/i.test(text) ? text : JSON.stringify(text));
   const title = name === '' ? 'this rule' : name;
-  const head = `rule_files: [rules.yml]\nevaluation_interval: 5s\n\ntests:\n  - name: ${title} on an example\n    interval: 5s\n    input_series:\n      - series: ${metric}{node="a"}\n        values: 0x5 1x10\n`;
+  const head = `rule_files: [rules.yml]\nevaluation_interval: 5s\n\ntests:\n  - name: ${scalar(`${title} on an example`)}\n    interval: 5s\n    input_series:\n      - series: ${metric}{node="a"}\n        values: 0x5 1x10\n`;
   if (kind === 'record')
     return `${head}    promql_expr_test:\n      - expr: ${title}\n        eval_time: 30s\n        exp_samples:\n          - labels: ${title}{node="a"}\n            value: 1\n`;
   const own = severity === '' && labels === '' ? '' : `, severity: ${severity}`;
-  return `${head}    alert_rule_test:\n      - alertname: ${title}\n        eval_time: 5s\n        exp_alerts: []\n      - alertname: ${title}\n        eval_time: 1m\n        exp_alerts:\n          - exp_labels: { node: a${own} }\n`;
+  return `${head}    alert_rule_test:\n      - alertname: ${scalar(title)}\n        eval_time: 5s\n        exp_alerts: []\n      - alertname: ${scalar(title)}\n        eval_time: 1m\n        exp_alerts:\n          - exp_labels: { node: a${own} }\n`;
 };
 
 const Side = ({ title, lines }: { title: string; lines: readonly string[] }) => {

@@ -33,19 +33,20 @@ const suggestionsFor = (form: RuleForm, expr: string): Pick<RuleForm, 'name' | '
 
 const MAX_TITLE = 100;
 
-/** `Fullest disk` becomes `FullestDisk`. */
-const nameFor = (title: string): string =>
-  title.replaceAll(/(?:^|[^\p{L}\p{N}]+)(.?)/gu, (_all, first: string) =>
-    first.replace(/[^\p{L}\p{N}]/u, '').toUpperCase(),
-  );
+/** A new rule waits this long, so that one slow response pages nobody. */
+export const FIRST_DURATION = '2m';
 
 /** A form with another expression. Its cluster, and the name of a new alert, follow until the user sets them. */
 export const withExpr = (form: RuleForm, expr: string, isNew: boolean): RuleForm => {
   if (form.kind !== 'alert') return { ...form, expr };
   const [was, is] = [form.expr, expr].map((each) => conditionOf(each)?.subject);
   const leavesChart =
-    isNew && form.quantity !== '' && was?.kind === 'query' && (expr === '' || is?.kind === 'signal');
-  const before = { ...suggestionsFor(form, form.expr), ...(leavesChart && { name: nameFor(form.quantity) }) };
+    isNew &&
+    form.quantity !== '' &&
+    was !== undefined &&
+    was.kind !== 'signal' &&
+    (expr === '' || is?.kind === 'signal');
+  const before = { ...suggestionsFor(form, form.expr), ...(leavesChart && { name: form.quantity }) };
   // Earlier versions stored the summary of each signal with its rule.
   const isOutdated =
     was?.kind === 'signal' &&
@@ -76,7 +77,8 @@ export const formFor = (search: Pick<URLSearchParams, 'get'>): RuleForm => {
   const unit = search.get('unit');
   return {
     ...form,
-    name: nameFor(quantity) || form.name,
+    name: quantity || form.name,
+    forText: query ? FIRST_DURATION : form.forText,
     // The rule shows plain numbers if its chart does.
     unit: unit === '' && quantityOf({ ...form, annotations: {} }).unit !== '' ? 'none' : (unit ?? ''),
     group: search.get('source') === 'remote' ? STORE_GROUP : form.group,

@@ -11,12 +11,15 @@ import type { RuleForm } from './draft.ts';
 import { withExpr } from './suggestions.ts';
 
 const copyOf = (rule: RuleDto): RuleForm => {
-  const name = `${rule.name}${rule.kind === 'alert' ? 'Copy' : '_copy'}`;
+  const isPlain = rule.name.includes(' ');
+  const name = `${rule.name}${isPlain ? ' copy' : rule.kind === 'alert' ? 'Copy' : '_copy'}`;
   return {
     ...formOf(rule),
     name,
     group: rule.source === 'ui' ? rule.group : EMPTY_FORM.group,
-    tests: rule.tests.replaceAll(/[\w:]+/g, (word) => (word === rule.name ? name : word)),
+    tests: isPlain
+      ? rule.tests.replaceAll(/alertname.*/g, (line) => line.replace(rule.name, () => name))
+      : rule.tests.replaceAll(/[\w:]+/g, (word) => (word === rule.name ? name : word)),
     overrides: [],
   };
 };

@@ -14,6 +14,14 @@ export const useSeriesNames = (): ((sets: readonly Labels[]) => string[]) => {
     const sets = all.map(({ severity: _severity, [RECEIVER_LABEL]: _receiver, ...labels }) => labels);
     if (sets.length === 1 && Object.keys(sets[0] ?? {}).length === 0) return [t('builder.by-none')];
     const names = sets.map((labels) => visible(nameOf('subject', subjectOf(labels) ?? '')));
-    return names.includes('') || new Set(names).size < sets.length ? distinctTexts(sets) : names;
+    return names.includes('') || new Set(names).size < sets.length
+      ? distinctTexts(
+          sets.map((labels) =>
+            labels.instance === undefined
+              ? labels
+              : { ...labels, instance: nameOf('subject', labels.instance) },
+          ),
+        )
+      : names;
   };
 };

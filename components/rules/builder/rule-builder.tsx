@@ -1,9 +1,10 @@
 import { useState } from 'react';
 
 import { useUnits } from '#components/explore/use-units.ts';
-import { Choice } from '#components/marks/choice.tsx';
+import { TextField } from '#components/marks/text-field.tsx';
+import { errorsOf } from '#components/rules/draft.ts';
 import type { RuleForm } from '#components/rules/draft.ts';
-import { clusterIn } from '#components/rules/suggestions.ts';
+import { clusterIn, FIRST_DURATION } from '#components/rules/suggestions.ts';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { GroupSettingsDto } from '#lib/alerting/rules/api/schema.ts';
@@ -15,8 +16,8 @@ import { UNIT_IDS } from '#lib/model/units/scales.ts';
 import { unitOf } from '#lib/model/units/unit-of.ts';
 
 import { MetricFields } from './metric-fields.tsx';
-import { QuantityFields } from './quantity-fields.tsx';
 import { QueryScope, SignalScope } from './scope-fields.tsx';
+import { SignalChoice } from './signal-choice.tsx';
 import { ThresholdFields } from './threshold-fields.tsx';
 
 const ANY_METRIC: Condition = {
@@ -24,7 +25,6 @@ const ANY_METRIC: Condition = {
   op: '>',
   threshold: '',
 };
-const FIRST_DURATION = '2m';
 /** What has lost its meaning when the rule measures something else. */
 const OTHER_QUANTITY = { quantity: '', unit: '', critical: '', recovery: '' };
 
@@ -46,6 +46,9 @@ export const RuleBuilder = ({
   const condition = typed !== null && exprOf(typed) === form.expr ? typed : conditionOf(form.expr);
   const isEmpty = form.expr.trim() === '';
   const { subject, op, threshold } = condition ?? ANY_METRIC;
+  // The metric of a chart is shown by its title, until the user asks for its parts.
+  const [showsParts, setShowsParts] = useState(form.quantity === '');
+  const isTitled = condition?.subject.kind === 'metric' && form.quantity !== '' && !showsParts;
   const set = (part: Partial<Condition>, others: Partial<RuleForm> = {}): void => {
     const next = { subject, op, threshold, ...part };
     setTyped(next);
@@ -62,7 +65,8 @@ export const RuleBuilder = ({
   };
   const choose = (id: string): void => {
     const signal = SIGNAL_IDS.find((each) => each === id);
-    if (signal === undefined) return set(ANY_METRIC, OTHER_QUANTITY);
+    setShowsParts(true);
+    if (signal === undefined) return isTitled ? undefined : set(ANY_METRIC, OTHER_QUANTITY);
     const usual = SIGNALS[signal];
     set(
       {
@@ -89,14 +93,11 @@ export const RuleBuilder = ({
   };
   const chosen = condition === null ? 'none' : subject.kind === 'signal' ? subject.signal : subject.kind;
   return (
-    <div className="mb-3 grid grid-cols-2 gap-x-3 gap-y-2 *:min-w-0" data-testid="rule-builder">
+    <div className="mb-3 grid grid-cols-2 gap-3 *:min-w-0" data-testid="rule-builder">
       {(condition !== null || isEmpty) && (
-        <Choice
-          label={t('builder.when')}
-          value={chosen}
-          options={[...new Set([...SIGNAL_IDS, 'metric', chosen] as const)].map(
-            (id) => [id, (id === 'query' && form.quantity) || t(`builder.signal.${id}`)] as const,
-          )}
+        <SignalChoice
+          subject={isTitled ? { kind: 'query', query: queryOf(subject) } : (condition?.subject ?? null)}
+          title={form.quantity}
           onChange={choose}
         />
       )}
@@ -110,20 +111,20 @@ export const RuleBuilder = ({
           onChange={(query) => set({ subject: subjectOf(query) })}
         />
       )}
-      {chosen === 'metric' && subject.kind === 'metric' && (
+      {chosen === 'metric' && !isTitled && subject.kind === 'metric' && (
         <MetricFields subject={subject} onChange={(next) => changeMetric(next, subject)} />
       )}
-      {subject.kind !== 'signal' && (condition !== null || form.quantity + form.unit !== '') && (
-        <QuantityFields form={form} change={change} />
-      )}
-      <ThresholdFields
-        key={chosen}
-        form={form}
-        condition={condition}
-        group={group}
-        set={set}
-        change={change}
-      />
+      <ThresholdFields key={chosen} form={form} condition={condition} group={group} set={set}>
+        {!isEmpty && (
+          <TextField
+            label={t('ui.rules.for')}
+            error={errorsOf(form).forText && t('ui.rules.span-wrong')}
+            isMono={false}
+            value={form.forText}
+            onChange={(forText) => change({ forText })}
+          />
+        )}
+      </ThresholdFields>
     </div>
   );
 };

@@ -26,7 +26,8 @@ const useTitled = (): ((label: string, name: string) => string) => {
   return (label, name) => {
     if (label !== 'instance') return label === 'cluster' || label === 'node' ? nameOf(label, name) : name;
     const host = hostNamed(name);
-    return nameOf('host', host) === host ? name : `${nameOf('host', host)} (${name})`;
+    const title = nameOf('host', host) === host ? nameOf('subject', name) : nameOf('host', host);
+    return title === name ? name : `${title} (${name})`;
   };
 };
 

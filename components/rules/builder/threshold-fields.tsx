@@ -1,8 +1,8 @@
 import { Choice } from '#components/marks/choice.tsx';
 import { INVALID, QuantityField } from '#components/marks/quantity-field.tsx';
-import { draftOf, errorsOf } from '#components/rules/draft.ts';
+import { draftOf } from '#components/rules/draft.ts';
 import type { RuleForm } from '#components/rules/draft.ts';
-import { useTranslate, useTranslations } from '#components/translations.tsx';
+import { useTranslations } from '#components/translations.tsx';
 import type { GroupSettingsDto } from '#lib/alerting/rules/api/schema.ts';
 import { COMPARISONS, directionOf, OP_WORDS } from '#lib/model/rules/comparison.ts';
 import { queryOf } from '#lib/model/rules/condition.ts';
@@ -13,23 +13,23 @@ import { SIGNALS } from '#lib/model/rules/signals.ts';
 import { Proposed } from './proposed.tsx';
 import { useProposal } from './use-proposal.ts';
 
-/** The threshold of a rule in its unit, with those for a critical alert and for the recovery. */
+/** The threshold of a rule in its unit, with what its history suggests. */
 export const ThresholdFields = ({
   form,
   condition,
   group,
   set,
-  change,
+  children,
 }: {
   form: RuleForm;
   /** Null: the threshold is only in the PromQL. */
   condition: Condition | null;
   group: GroupSettingsDto;
   set: (part: Partial<Condition>) => void;
-  change: (part: Partial<RuleForm>) => void;
+  /** Stands beside the threshold. */
+  children: React.ReactNode;
 }) => {
   const t = useTranslations();
-  const translate = useTranslate();
   const draft = draftOf(form);
   const { unit } = quantityOf(draft);
   const { intervalMs, querySource } = group;
@@ -44,17 +44,8 @@ export const ThresholdFields = ({
       querySource,
     },
   );
-  const errors = condition?.threshold === '' ? {} : errorsOf(form);
-  const isOffered = {
-    critical: form.severity !== 'critical',
-    recovery: form.resolveWhen.trim() === '',
-  };
-  const levels = (['critical', 'recovery'] as const).filter(
-    (field) =>
-      form[field] !== '' || (isOffered[field] && condition !== null && directionOf(condition.op) !== 0),
-  );
   return (
-    <div className="col-span-full grid grid-cols-2 items-start gap-x-3 gap-y-2 *:min-w-0 sm:grid-cols-4">
+    <div className="col-span-full grid grid-cols-3 items-start gap-3 *:min-w-0 empty:hidden">
       {condition !== null && (
         <>
           <Choice
@@ -73,17 +64,7 @@ export const ThresholdFields = ({
           />
         </>
       )}
-      {levels.map((field) => (
-        <QuantityField
-          key={field}
-          label={t(`builder.${field}`)}
-          value={form[field]}
-          unit={unit}
-          typical={Number(condition?.threshold) || undefined}
-          error={errors[field] && translate({ code: errors[field], params: {} })}
-          onChange={(value) => change({ [field]: value })}
-        />
-      ))}
+      {children}
       {condition !== null && directionOf(condition.op) !== 0 && (
         <Proposed
           proposal={proposal}

@@ -58,7 +58,7 @@ const ALL = {
   margin: {
     ...ofMetric('quorate_cluster_quorum_margin', 'cluster'),
     query: (matcher) => select('quorate_cluster_quorum_margin', 'view="pessimistic"', matcher),
-    name: 'Margin',
+    name: 'Failure tolerance',
     op: '<',
     threshold: 1,
   },
@@ -67,23 +67,23 @@ const ALL = {
     // `increase` would extrapolate.
     query: (matcher) =>
       `changes(${select(LEADER_CHANGES, matcher)}[10m]) - resets(${select(LEADER_CHANGES, matcher)}[10m])`,
-    name: 'LeaderChanges',
+    name: 'Leader changes',
     threshold: 2,
   },
   lag: {
     ...ofMetric('quorate_member_applied_lag', 'cluster'),
-    name: 'ReplicationLag',
+    name: 'Replication lag',
     threshold: 1000,
   },
   'lag-seconds': {
     ...ofMetric('quorate_member_applied_lag_seconds', 'cluster'),
-    name: 'ReplicationDelay',
+    name: 'Replication delay',
     unit: 's',
     threshold: 30,
   },
   'write-latency': {
     ...ofMetric('quorate_cluster_write_check_duration_seconds', 'cluster', 1000),
-    name: 'WriteLatency',
+    name: 'Write latency',
     unit: 'ms',
     needs: 'write-check',
     threshold: 250,
@@ -95,14 +95,14 @@ const ALL = {
   },
   'failed-checks': {
     ...ofNodes('100 * (1 - avg by (node) (avg_over_time(quorate_probe_success[5m])))'),
-    name: 'FailedChecks',
+    name: 'Failed checks',
     unit: 'percent',
     threshold: 10,
   },
   'response-time': {
     // The median, so that one fast response doesn't restart the waiting time.
     ...ofNodes('1000 * max by (node) (quantile_over_time(0.5, quorate_probe_duration_seconds[2m]))'),
-    name: 'ResponseTime',
+    name: 'Response time',
     unit: 'ms',
     threshold: 250,
   },
@@ -111,7 +111,7 @@ const ALL = {
     ...ofNodes(
       `(min by (node) (label_replace(${CERTIFICATE_METRIC} or probe_ssl_earliest_cert_expiry, "node", "$1", "instance", "(.+)")) - time()) / 86400`,
     ),
-    name: 'CertificateDaysLeft',
+    name: 'Certificate validity',
     unit: 'd',
     needs: 'tls',
     op: '<',
@@ -122,23 +122,23 @@ const ALL = {
     // As a share of all modes, it is also right while the series is younger than the window.
     query: (matcher) =>
       `100 * sum by (instance) (rate(${select('node_cpu_seconds_total', 'mode!="idle"', matcher)}[5m])) / sum by (instance) (rate(node_cpu_seconds_total[5m]))`,
-    name: 'HostCpu',
+    name: 'CPU use',
   },
   memory: {
     ...OF_HOSTS,
     query: (matcher) =>
       `100 * (1 - ${select('node_memory_MemAvailable_bytes', matcher)} / node_memory_MemTotal_bytes)`,
-    name: 'HostMemory',
+    name: 'Memory use',
   },
   disk: {
     ...OF_HOSTS,
     query: (matcher) =>
       `100 * (1 - ${select('node_filesystem_avail_bytes', ON_DISK, matcher)} / node_filesystem_size_bytes)`,
-    name: 'HostDisk',
+    name: 'Disk use',
   },
   'service-errors': {
     ...ofMetric(SERVICE_METRICS.errors, 'service', 100),
-    name: 'ServiceErrors',
+    name: 'Service errors',
     unit: 'percent',
     needs: 'services',
     threshold: 1,
@@ -146,7 +146,7 @@ const ALL = {
   'service-latency': {
     ...ofMetric(SERVICE_METRICS.latency, 'service', 1000),
     query: (matcher) => `1000 * ${select(SERVICE_METRICS.latency, 'quantile="0.99"', matcher)}`,
-    name: 'ServiceLatency',
+    name: 'Service latency',
     unit: 'ms',
     needs: 'services',
     threshold: 1000,

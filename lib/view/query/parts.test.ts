@@ -28,10 +28,10 @@ test('text that is no expression has at most the parts that are readable', () =>
 
 test('the compared part and the suggested name of an alert follow from its expression', () => {
   const both = (expr: string): string[] => [comparedPart(expr), alertNameFor(expr)];
-  assert.deepEqual(both('node_load1 > 8'), ['node_load1', 'NodeLoad1']);
+  assert.deepEqual(both('node_load1 > 8'), ['node_load1', 'Node load1']);
   assert.deepEqual(both('sum by (a) (rate(http_requests_total{b="c"}[5m])) >= bool 3'), [
     'sum by (a) (rate(http_requests_total{b="c"}[5m]))',
-    'HttpRequestsTotal',
+    'Http requests total',
   ]);
   assert.deepEqual(both('a + b'), ['a + b', 'A']);
   assert.deepEqual(both('vector(1)'), ['vector(1)', '']);

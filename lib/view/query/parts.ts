@@ -43,7 +43,7 @@ export const partsOf = (expr: string): Part[] => {
   return parts.slice(0, MAX_PARTS);
 };
 
-/** Suggests a name for an alert about an expression: that of its first metric, as `NodeLoad1`. */
+/** Suggests a name for an alert about an expression: that of its first metric, as `Node load1`. */
 export const alertNameFor = (expr: string): string => {
   let metric = '';
   parser
@@ -52,5 +52,8 @@ export const alertNameFor = (expr: string): string => {
     .iterate((node) => {
       if (metric === '' && node.name === 'Identifier') metric = expr.slice(node.from, node.to);
     });
-  return metric.replace(/(?:^|[_:]+)([^_:]?)/g, (_all, first: string) => first.toUpperCase());
+  return metric
+    .replaceAll(/[_:]+/g, ' ')
+    .trim()
+    .replace(/^./, (first) => first.toUpperCase());
 };

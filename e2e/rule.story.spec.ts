@@ -13,7 +13,6 @@ import type { EventsDto } from '#lib/events/api/schema.ts';
 
 import { openPage } from './open-page.ts';
 import { expect, test } from './sample.ts';
-import { unfold } from './unfold.ts';
 
 let receiver: Awaited<ReturnType<typeof startReceiver>>;
 test.beforeAll(async () => {
@@ -60,7 +59,7 @@ test('by keyboard alone, a rule is written with completion, fixed, previewed and
   await page.keyboard.press('Enter');
   await page.getByRole('textbox', { name: 'Rule', exact: true }).focus();
   await page.keyboard.type('KvMemberGone');
-  await unfold(page, 'PromQL');
+  await page.getByText('PromQL', { exact: true }).press('Enter');
   const editor = page.getByRole('textbox', { name: 'Expression' });
   await editor.focus();
   await page.keyboard.type('quorate_node_sta');
@@ -76,7 +75,7 @@ test('by keyboard alone, a rule is written with completion, fixed, previewed and
   await page.keyboard.type('1');
   await expect(page.getByTestId('expr-error')).toHaveCount(0);
   await expect(page.getByTestId('result-quiet').or(page.getByTestId('result-now'))).toBeVisible();
-  await unfold(page, 'Severity', 'More options');
+  for (const title of ['Severity, recovery', 'More options']) await page.getByText(title).press('Enter');
   await page.getByRole('combobox', { name: 'Severity' }).selectOption('critical');
   await page.getByLabel('Summary').fill('{{ $labels.node }} is gone');
   await page.keyboard.press('ControlOrMeta+s');

@@ -33,7 +33,7 @@ test('by keyboard, a recording rule is created in a group with its own interval,
   page,
 }) => {
   await openPage(page, `${product.url}/rules/new`);
-  await unfold(page, 'More options');
+  await page.getByText('More options').press('Enter');
   await page.getByRole('button', { name: 'Recording', exact: true }).press('Enter');
   await expect(page.getByLabel('Severity')).toHaveCount(0);
   await expect(page.getByLabel('For', { exact: true })).toHaveCount(0);

@@ -4,6 +4,6 @@ import type { Page } from '@playwright/test';
 export const unfold = async (page: Page, ...titles: string[]): Promise<void> => {
   for (const title of titles) {
     const summary = page.locator('summary', { hasText: title });
-    if ((await summary.locator('..').getAttribute('open')) === null) await summary.press('Enter');
+    if ((await summary.locator('..').getAttribute('open')) === null) await summary.click();
   }
 };

@@ -24,7 +24,8 @@ const UNIT_BY_SYSTEM = /quorate_member_(?:applied_lag|commit_index)\b/;
 const useTitled = (): ((label: string, name: string) => string) => {
   const nameOf = useNameOf();
   return (label, name) => {
-    if (label !== 'instance') return label === 'cluster' || label === 'node' ? nameOf(label, name) : name;
+    if (label === 'node') return nameOf('subject', name);
+    if (label !== 'instance') return label === 'cluster' ? nameOf(label, name) : name;
     const host = hostNamed(name);
     const title = nameOf('host', host) === host ? nameOf('subject', name) : nameOf('host', host);
     return title === name ? name : `${title} (${name})`;

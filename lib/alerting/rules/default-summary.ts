@@ -10,7 +10,7 @@ import { recoveryOf } from '#lib/model/rules/levels.ts';
 import { quantityOf } from '#lib/model/rules/quantity.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Text } from '#lib/model/text.ts';
-import { namesBy, titleIn } from '#lib/model/titles.ts';
+import { titleIn } from '#lib/model/titles.ts';
 
 import type { TemplateData } from './alerting.ts';
 import type { Rule } from './rule.ts';
@@ -34,7 +34,9 @@ const whereOf = (rule: Rule, labels: Labels, named: SummaryOptions['named']): st
   const name =
     (label === 'instance' ? titleIn(named.naming.titles, 'exporter', id) : undefined) ??
     (id === labels[label] ? labelTitle(label, labels, named) : undefined) ??
-    namesBy(named.naming.titles)('node', id);
+    titleIn(named.naming.titles, 'node', id) ??
+    titleIn(named.naming.titles, 'exporter', id) ??
+    id;
   const details = Object.entries(labels)
     .filter(([other]) => other !== label && !UNSAID.test(other) && !Object.hasOwn(rule.labels, other))
     .filter(([other]) => other !== 'device' || labels.mountpoint === undefined)

@@ -119,13 +119,13 @@ export const sentenceOf = (rule: Described, translate: Translate, lang: Lang): s
     return stated(watched, comparison === null || tuned === null ? null : past(comparison.op, tuned));
   if (comparison === null || !Number.isFinite(comparison.threshold) || !comparison.isWhole) return null;
   const what = subjectText(quantity, comparison.query, write);
-  // The name of a metric keeps its case.
+  // The name of a metric keeps its case, and so does that of a subject, which comes first in Chinese.
   const isWord = subject?.kind === 'signal' || title !== '' || /^[a-z]+ (?:of|per) /.test(what);
   const critical = rule.annotations[CRITICAL_THRESHOLD];
   const recovery = recoveryOf(rule);
   return [
     stated(
-      isWord ? what.replace(/^./, (first) => first.toUpperCase()) : what,
+      isWord && lang === 'en' ? what.replace(/^./, (first) => first.toUpperCase()) : what,
       past(comparison.op, comparison.threshold),
     ),
     ...(critical === undefined

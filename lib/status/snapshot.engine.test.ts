@@ -31,6 +31,7 @@ const MEASURED = new Set([
   'truncation',
   'performance',
   'stallSeconds',
+  'deliveries', // only attempts to send are stored, which `notification` has
   'description', // of an alert: stored when it fires, while live it follows the diagnosis
 ]);
 /** The same is true of these annotations. */

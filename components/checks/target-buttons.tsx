@@ -2,7 +2,7 @@ import { usePathname, useRouter } from 'next/navigation';
 
 import { useIsReadOnly } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { EditTargetButton } from '#components/settings/edit-target-button.tsx';
+import { DuplicateCheckButton, EditTargetButton } from '#components/settings/edit-target-button.tsx';
 import { showFailure } from '#components/shell/failure.tsx';
 import { checkHref } from '#components/shell/hrefs.ts';
 import { useHref } from '#components/shell/link.tsx';
@@ -39,6 +39,7 @@ export const TargetButtons = ({ id }: { id: string }) => {
   return (
     <>
       <EditTargetButton target={target} onSaved={changed} />
+      <DuplicateCheckButton target={target} onSaved={refresh} />
       {isCheck(target.kind) && (
         <Button onClick={() => pause(!target.isPaused)}>
           {t(target.isPaused ? 'ui.watch.resume' : 'ui.watch.pause')}

@@ -3,9 +3,10 @@ import { useRouter } from 'next/navigation';
 import { useRights } from '#components/accounts/rights.tsx';
 import { MissingMembers } from '#components/cluster/missing-members.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { Failure, useSubmit } from '#components/shell/failure.tsx';
+import { Failure, showFailure, useSubmit } from '#components/shell/failure.tsx';
 import { useHref } from '#components/shell/link.tsx';
 import { useRead } from '#components/shell/read.ts';
+import { useTakeOff } from '#components/status-pages/take-off.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
@@ -20,7 +21,10 @@ const Removal = ({
   label,
   remove,
   next,
+  gone = null,
 }: {
+  /** The cluster or check that goes with it. */
+  gone?: string | null;
   text: string;
   label: string;
   remove: () => Promise<unknown> /** The page to go to; null: this one stays. */;
@@ -28,13 +32,16 @@ const Removal = ({
 }) => {
   const router = useRouter();
   const toHref = useHref();
+  const takeOff = useTakeOff(gone);
   const { error, isBusy, submit } = useSubmit(async () => {
     await remove();
+    await takeOff.apply().catch(showFailure);
     if (next !== null) router.push(toHref(next));
   });
   return (
     <div className="grid justify-items-start gap-2">
       <p>{text}</p>
+      {takeOff.fields}
       <Failure message={error} />
       <Button disabled={isBusy} onClick={submit}>
         {label}
@@ -64,7 +71,13 @@ const AddedTargets = ({
     const text = t('forget.target', { name, address: target.address });
     const remove = () => request('delete /api/targets/{target}', { target: target.id });
     return isEditor ? (
-      <Removal key={target.id} {...{ text, remove }} label={t('forget.remove-target')} next="/" />
+      <Removal
+        key={target.id}
+        {...{ text, remove }}
+        label={t('forget.remove-target')}
+        next="/"
+        gone={named.length === 1 ? name : null}
+      />
     ) : (
       <p key={target.id}>{text}</p>
     );

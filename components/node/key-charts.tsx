@@ -54,7 +54,12 @@ export const Lines = ({ chart: { queries, unit } }: { chart: Pick<KeyChartDto, '
     return ('answer' in answered ? answered.answer.series : []).map(({ labels }) => ({
       name:
         kind === 'each'
-          ? visible(nameOf('node', nodes.get(labels.node ?? '')?.name ?? Object.values(labels).join()))
+          ? visible(
+              nameOf(
+                labels.instance === undefined ? 'node' : 'subject',
+                nodes.get(labels.node ?? '')?.name ?? Object.values(labels).join(),
+              ),
+            )
           : t(`profile.${kind}`),
       ...(kind.endsWith('limit') ? { isLimit: true, isDashed: true, colour: 'var(--threshold)' } : {}),
     }));

@@ -1,11 +1,11 @@
-import { execFile } from 'node:child_process';
-import { rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { promisify } from 'node:util';
 
 import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
+import { execFile } from 'node:child_process';
+import { rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { promisify } from 'node:util';
 
 import { noNginx, startNginx } from '#bench/harness/nginx.ts';
 import { freePort } from '#bench/harness/ports.ts';
@@ -20,7 +20,8 @@ import type { NodeDto, SensitivityDto } from '#lib/status/schema.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
-import { openPage } from './open-page.ts';
+import { createSnippet } from './frames.ts';
+import { openPage, openTab } from './open-page.ts';
 
 const stops: (() => unknown)[] = [];
 const stopLater = <T extends { stop(): unknown }>(server: T): T => {
@@ -130,6 +131,8 @@ test('of two URLs of one nginx, the one that fails half the time sends one messa
     const { periods } = await product.get<{ periods: { share: number }[] }>(`/api/${subject}/uptime`);
     expect(periods[0]?.share).toBeLessThan(1);
   }
+  await page.goto(product.url + (await createSnippet(product.url, 'cluster', `cluster=${job}`)));
+  await expect(page.locator('.panel-value')).toHaveText(/^Uptime\s*[\d.]+%$/);
   expect((await product.get<NodeDto>(`/api/nodes/127.0.0.1:${port}`)).flags).toEqual([]);
   expect(ofNodes()).toHaveLength(1);
 });
@@ -212,7 +215,7 @@ test('a limit of silence is picked from the recorded gaps, and saved or shown as
 
   const pickOn = async (job: string): Promise<void> => {
     await openPage(page, `${product.url}/clusters/${job}`);
-    await page.getByText('Sensitivity').click();
+    await openTab(page, 'Detector');
     await page.getByRole('radio', { name: /^12\ss/ }).check();
   };
   await pickOn('shop');

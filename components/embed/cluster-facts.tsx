@@ -72,10 +72,11 @@ export const MostSuspect = ({ cluster }: { cluster: ClusterRowDto }) => {
   if (mostSuspect === null) return <span className="text-ink-3">?</span>;
   return (
     <>
-      {!isCheck(cluster) && <MemberName cluster={cluster} node={mostSuspect.node} />}
+      <MemberName cluster={cluster} node={mostSuspect.node} />
       <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
-      <b className={mostSuspect.phi >= SUSPECT_FROM ? 'text-suspect-ink' : ''}>{phiText(mostSuspect.phi)}</b>
-      <span className="text-ink-3">/ {phiText(mostSuspect.downLimit)}</span>
+      <b className={mostSuspect.phi >= SUSPECT_FROM ? 'text-suspect-ink' : ''}>
+        φ {phiText(mostSuspect.phi)}
+      </b>
     </>
   );
 };

@@ -10,7 +10,7 @@ import { Rows } from './rows.tsx';
 type Row = EmbedOf<'uptime'>['clusters'][number];
 
 /** Rounded down, so that 100 % means that there was no outage. */
-const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
+export const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
 
 const wordOf = (level: Row['level'], isPartlyLost: Row['isPartlyLost'], maintenance: Row['maintenance']) => {
   if (isPartlyLost) return 'incidents.partly-lost';

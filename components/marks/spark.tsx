@@ -1,7 +1,7 @@
 const WIDTH = 96;
 const HEIGHT = 20;
 
-/** φ over the last five minutes, with the down limit. Gaps are missing measurements. */
+/** φ over the last five minutes, cut off a little above `downLimit`. Gaps are missing measurements. */
 export const PhiSpark = ({
   values,
   downLimit,
@@ -32,7 +32,6 @@ export const PhiSpark = ({
       aria-label={label}
       className="block flex-none"
     >
-      <path d={`M0 ${y(downLimit)}H${WIDTH}`} stroke="var(--threshold)" strokeDasharray="3 3" />
       <path d={path} fill="none" stroke="var(--ink)" strokeWidth="1.2" />
     </svg>
   );

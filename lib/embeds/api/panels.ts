@@ -118,6 +118,15 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
 };
 
 /** What users of the clusters may know: no names of nodes, no causes. */
+const uptimeIn = (lanes: TimelineDto['lanes'], id: string): ReturnType<typeof uptimeOf> =>
+  uptimeOf(
+    (lanes.find(({ subject }) => subject === id)?.segments ?? []).map((segment) => ({
+      ...segment,
+      from: Date.parse(segment.from),
+      to: Date.parse(segment.to),
+    })),
+  );
+
 const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => {
   const { at, clusters } =
     options.cluster === null
@@ -126,13 +135,7 @@ const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => 
   const lanes = await lanesBefore(options, at, 'level', options.cluster);
   const rows = clusters.map((cluster): EmbedOf<'uptime'>['clusters'][number] => {
     const strip = stripOf(cluster, lanes);
-    const { share, observedMs, outages } = uptimeOf(
-      (lanes.find(({ subject }) => subject === cluster.id)?.segments ?? []).map((segment) => ({
-        ...segment,
-        from: Date.parse(segment.from),
-        to: Date.parse(segment.to),
-      })),
-    );
+    const { share, observedMs, outages } = uptimeIn(lanes, cluster.id);
     const level = observedLevel(cluster.verdict.level, strip, at);
     return {
       id: cluster.id,
@@ -199,12 +202,14 @@ const criticalHeadline = async (
 
 const readVerdict = async (options: EmbedOptions): Promise<EmbedOf<'cluster'>> => {
   const row = await rowOf(options);
-  const [cluster] = withStrips([row], await lanesBefore(options, row.at, 'level', row.id));
+  const lanes = await lanesBefore(options, row.at, 'level', row.id);
+  const [cluster] = withStrips([row], lanes);
   return {
     panel: 'cluster',
     ...frameOf(options, row.at),
     ...(await criticalHeadline(row, options)),
     cluster: cluster ?? row,
+    uptime: uptimeIn(lanes, row.id).share,
   };
 };
 

@@ -146,7 +146,14 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
   z.object({ panel: z.literal('status'), ...frame, headline, clusters: availability, ...publicIncidents }),
   z.object({ panel: z.literal('uptime'), ...frame, headline, clusters: availability }),
   z.object({ panel: z.literal('incidents'), ...frame, ...publicIncidents }),
-  z.object({ panel: z.literal('cluster'), ...frame, headline: ownHeadline, cluster: ClusterRowSchema }),
+  z.object({
+    panel: z.literal('cluster'),
+    ...frame,
+    headline: ownHeadline,
+    cluster: ClusterRowSchema,
+    /** The share of the observed time in the range in which it was available; null: none was observed. */
+    uptime: z.number().nullable(),
+  }),
   z.object({
     panel: z.literal('topology'),
     ...frame,

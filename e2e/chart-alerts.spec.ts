@@ -136,7 +136,7 @@ const expectMessages = async (charts: readonly Chart[]): Promise<void> => {
 };
 
 test('each chart of a member makes a rule in its own unit', async ({ page }) => {
-  const member = `${product.url}/nodes/n1`;
+  const member = `${product.url}/nodes/n1?tab=charts`;
   await openPage(page, member);
   const sections = page.locator('[data-chart]');
   await eventually('the host is known', async () => {

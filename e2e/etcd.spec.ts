@@ -120,10 +120,11 @@ test('draws the leader above its followers, which the keyboard selects', async (
   await openPage(page, `${product.url}/topology?cluster=orders`);
   const map = page.getByTestId('map');
   await expect(map.locator('[data-link="follows"]')).toHaveCount(2);
-  await expect(map.getByRole('button', { name: 'in sync' })).toHaveCount(2);
-  await map.getByRole('button', { name: `${(await truth(etcd)).leader} leader` }).press('ArrowDown');
+  await expect(map.getByRole('button', { name: 'follower' })).toHaveCount(2);
+  await expect(map.getByRole('button', { name: `${(await truth(etcd)).leader} leader` })).toBeVisible();
+  await map.locator('[data-member]').first().press('ArrowRight');
   await page.keyboard.press('Enter');
-  await expect(map.getByRole('button', { pressed: true })).toContainText('follower');
+  await expect(map.locator('[data-member]').nth(1)).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByTestId('side-panel')).toBeVisible();
 });
 

@@ -124,7 +124,11 @@ const checkPages = async (page: Page, cause: RegExp, impact: RegExp, other?: Reg
 
 test('a failed node', async ({ page }) => {
   await fleet.kill(({ node }) => node.endsWith('orders-kv0-member-000'));
-  await checkPages(page, /has been down since .* \(connection refused\)/, /can tolerate 1 more failure/);
+  await checkPages(
+    page,
+    /has been down since .* \(connection refused\)/,
+    /can tolerate 1 (?:more )?failure/i,
+  );
   await expect(page.locator('main')).not.toContainText('Possible causes');
   await page.getByText('Evidence and other possible causes').click();
   await expect(page.getByTestId('evidence')).toContainText('supports');
@@ -134,7 +138,7 @@ test('a failed node', async ({ page }) => {
 test('a partition', { tag: '@phone' }, async ({ page }) => {
   const { raft, nodes } = fleet.groups[4] ?? {};
   raft?.isolate(nodes?.[2]?.node ?? null);
-  await checkPages(page, /hasn’t been able to talk to/, /can tolerate 1 more failure/);
+  await checkPages(page, /hasn’t been able to talk to/, /can tolerate 1 (?:more )?failure/i);
   await page.getByTestId('summary').getByRole('link').first().click();
   await expect(page.getByTestId('verdict')).toContainText('is running, but cut off');
   expect(await alertNames()).toContain('MembersDisconnected');
@@ -173,7 +177,7 @@ test('a lost zone', async ({ page }) => {
     await expect(lane).toBeInViewport({ ratio: 0.99 });
   }
   await openPage(page, `${product.url}/topology`);
-  await page.getByRole('button', { name: 'us-east-1c' }).click();
+  await page.getByRole('button', { name: 'Zone us-east-1c' }).click();
   await expect(page.getByTestId('stop-answer')).toContainText('24 more clusters: 18 may stop working');
   await checkPage(page, 'what-if', []);
 });

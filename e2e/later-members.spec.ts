@@ -132,26 +132,26 @@ const checkPage = async (page: Page, name: string): Promise<void> => {
 
 test('a rule from any chart covers what joins later, and nothing else', async ({ page }) => {
   test.slow();
-  await begin(page, '/clusters/orders', chart(page, 'host-disk'), '80%');
+  await begin(page, '/clusters/orders?tab=charts', chart(page, 'host-disk'), '80%');
   await expect(sentence(page)).toHaveText('Fullest disk of orders above 80% for 2 min');
   await save(page, 'ClusterDisk');
 
-  await begin(page, '/clusters/orders', chart(page, 'response-time'), '900 ms');
+  await begin(page, '/clusters/orders?tab=charts', chart(page, 'response-time'), '900 ms');
   await unfold(page, 'More options');
   await expect(choice(page, 'Unit')).toBeVisible();
   await expect(choice(page, 'Unit').getByRole('option', { name: 'ms', exact: true })).toHaveCount(0);
   await checkPage(page, 'rule-from-chart');
   await save(page, 'ClusterSlow');
 
-  await begin(page, '/checks/shop', chart(page, 'host-disk'), '80%');
+  await begin(page, '/checks/shop?tab=charts', chart(page, 'host-disk'), '80%');
   await save(page, 'CheckDisk');
-  await begin(page, '/checks/site-db-1', chart(page, 'response-time'), '900 ms');
+  await begin(page, '/checks/site-db-1?tab=charts', chart(page, 'response-time'), '900 ms');
   const ofCheck = await save(page, 'CheckSlow');
-  await begin(page, '/nodes/orders-db-1', chart(page, 'host-disk'), '80%');
+  await begin(page, '/nodes/orders-db-1?tab=charts', chart(page, 'host-disk'), '80%');
   const ofMember = await save(page, 'MemberDisk');
   await begin(
     page,
-    `/nodes/${encodeURIComponent(first[0]?.exporter ?? '')}`,
+    `/nodes/${encodeURIComponent(first[0]?.exporter ?? '')}?tab=charts`,
     chart(page, 'host-disk'),
     '80%',
   );

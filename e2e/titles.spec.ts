@@ -11,7 +11,7 @@ import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
-import { openPage } from './open-page.ts';
+import { chooseAction, openPage } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
 import { startFleet } from './simulated-fleet.ts';
 
@@ -183,7 +183,7 @@ test('clusters and hosts of the file are renamed on their pages, and members are
     ['/hosts/metal-0-1', 'Rack A, slot 2'],
   ] as const) {
     await openPage(page, product.url + path);
-    await click(page, 'Rename');
+    await (path.startsWith('/clusters') ? chooseAction : click)(page, 'Rename');
     await field(page, 'Title').fill(title);
     await click(page, 'Save');
     await expect(headline(page)).toContainText(title);
@@ -192,7 +192,7 @@ test('clusters and hosts of the file are renamed on their pages, and members are
   await expect(page.getByTestId('summary')).toContainText('Restart member-001 on Rack A, slot 2.');
 
   await openPage(page, `${product.url}/clusters/${catalog?.name}`);
-  await click(page, 'Rename');
+  await chooseAction(page, 'Rename');
   await expect(page.getByRole('dialog')).toContainText('set in the configuration file');
   await openPage(page, `${product.url}/settings/targets`);
   await expect(page.getByTestId('unused-titles')).toContainText('metal-9');

@@ -117,7 +117,6 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
   };
 };
 
-/** What users of the clusters may know: no names of nodes, no causes. */
 const uptimeIn = (lanes: TimelineDto['lanes'], id: string): ReturnType<typeof uptimeOf> =>
   uptimeOf(
     (lanes.find(({ subject }) => subject === id)?.segments ?? []).map((segment) => ({
@@ -127,6 +126,7 @@ const uptimeIn = (lanes: TimelineDto['lanes'], id: string): ReturnType<typeof up
     })),
   );
 
+/** What users of the clusters may know: no names of nodes, no causes. */
 const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => {
   const { at, clusters } =
     options.cluster === null

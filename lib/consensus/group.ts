@@ -21,6 +21,7 @@ import type { MemberMetrics } from './readings/member-metrics.ts';
 import { readingOf, reportOf } from './readings/reading-of.ts';
 import type { Read } from './readings/reading-of.ts';
 import { createRepeatedBodies } from './readings/repeated-bodies.ts';
+import { text } from './readings/statement.ts';
 import { judge } from './verdict/verdict.ts';
 import { createBlindSpots, withUnprovenMargin } from './view/blind-spots.ts';
 import { basisOf } from './view/clients/basis.ts';
@@ -213,10 +214,13 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
   };
 };
 
-/** What a member is called in a plan. Before it had a name, it went by its id. */
-export const nameIn = ({ members }: ClusterPlan, node: NodeId): NodeId =>
-  (members.find((member) => member.node === node) ?? members.find(({ names }) => names.includes(node)))
-    ?.node ?? node;
+/** The seeds that a plan replaces with members, and the ids that they have reported. */
+const replacedSeeds = (before: Group | null, { areSeeds }: ClusterPlan): Map<NodeId, string | null> =>
+  new Map(
+    before?.plan.areSeeds === true && areSeeds !== true
+      ? before.plan.members.map(({ node }) => [node, text(before.known(node).memberId)])
+      : [],
+  );
 
 /**
  * @param restored the status before this monitor restarted
@@ -273,7 +277,10 @@ export const createGroup = (
   let novelty: Novelty = 'news';
   const findObstacle = (node: NodeId): MemberObstacle | null =>
     snapshot === null || clients === null ? 'unread' : obstacleOf(snapshot, view.known, clients, node);
-  const history = createHistory(plan, adapter, restored, leaderChanges, (node) => nameIn(plan, node));
+  const history = createHistory(plan, adapter, restored, leaderChanges, {
+    status: restored ?? before?.status() ?? null,
+    seeds: replacedSeeds(before, plan),
+  });
   return {
     plan,
     memory,

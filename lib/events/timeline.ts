@@ -1,6 +1,6 @@
 import { effectOf } from '#lib/model/clusters/finding.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
-import type { EventKind, JsonObject, NewEvent } from '#lib/model/event.ts';
+import type { EventKind, Json, JsonObject, NewEvent } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LANE_KINDS } from './lane.ts';
@@ -85,7 +85,7 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
   if (!query.kinds.includes('role') || cluster.protocol === 'none') return found;
   for (const member of cluster.members) {
     if (query.node !== null && member.node !== query.node) continue;
-    found.set(`role\u0000${id}/${member.node}`, {
+    found.set(roleKey(id, member.node), {
       value: member.role,
       detail: { cluster: id, node: member.node, term: member.term?.text ?? null, leader: member.leader },
     });
@@ -93,6 +93,7 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
   return found;
 };
 
+const roleKey = (cluster: string, node: string): string => `role\u0000${cluster}/${node}`;
 const stateKey = (node: string): string => `state\u0000${node}`;
 const alertKey = (id: string): string => `alert\u0000${id}`;
 
@@ -157,6 +158,37 @@ const unobservedSince = ({ monitor }: Projection, { kind, detail }: NewEvent): M
   if (!GAP_KINDS.includes(kind)) return null;
   const since = monitor.isolatedSince ?? detail.lastAliveAt;
   return typeof since === 'number' ? since : null;
+};
+
+/** Moves the ended segments of members that an event renames to their new lanes, so that none has two. */
+const followRenames = (
+  segments: Map<string, Segment[]>,
+  { cluster, detail: { renamed } }: NewEvent,
+  { nodes }: Projection,
+): void => {
+  if (cluster === null || typeof renamed !== 'object' || renamed === null) return;
+  const names = new Map<Json, Json>(Object.entries(renamed));
+  const move = (keyOf: (node: string) => string, former: string, name: Json): void => {
+    const older = segments.get(keyOf(former)) ?? [];
+    segments.delete(keyOf(former));
+    if (typeof name !== 'string' || older.length === 0) return;
+    const own = segments.get(keyOf(name)) ?? [];
+    // Two seeds may have led to the same member.
+    segments.set(keyOf(name), [...older.filter(({ to }) => to <= (own[0]?.from ?? Infinity)), ...own]);
+  };
+  for (const [former, name] of Object.entries(renamed)) {
+    move((node) => roleKey(cluster, node), former, name);
+    if (!nodes.has(former)) move(stateKey, former, name);
+  }
+  const withNames = (segment: Segment): Segment => {
+    const { node = null, leader = null } = segment.detail;
+    return {
+      ...segment,
+      detail: { ...segment.detail, node: names.get(node) ?? node, leader: names.get(leader) ?? leader },
+    };
+  };
+  for (const [key, list] of segments)
+    if (key.startsWith(roleKey(cluster, ''))) segments.set(key, list.map(withNames));
 };
 
 /** Builds the state lanes of a range from the projection at `query.from` and the events after it, oldest first. */
@@ -230,6 +262,7 @@ export const lanesOf = (start: Projection, events: Iterable<NewEvent>, query: Ti
     const at = Math.max(query.from, event.at);
     observe(before.keys(), marksOf(event), at);
     followMembers(members, at);
+    if (query.node === null && query.merged !== true) followRenames(segments, event, projection);
   }
   const { isolatedSince } = projection.monitor;
   for (const key of open.keys()) close(key, isAlert(key) ? query.to : (isolatedSince ?? query.to));

@@ -14,6 +14,7 @@ import type { ClusterSnapshot } from '../view/view.ts';
 import { createFormerLeaders } from './former-leaders.ts';
 import type { MemberLog } from './former-leaders.ts';
 import type { LeaderChanges } from './leader-changes.ts';
+import { nameIn, renamedLeader, renamesOf } from './renames.ts';
 import { knownLeadership, transitions } from './transitions.ts';
 
 /** Adds where the new leader's term began in the log. */
@@ -49,14 +50,14 @@ const logsOf = ({ cluster, members }: ClusterSnapshot, ahead: Ms): MemberLog[] =
 
 /**
  * Turns the successive statuses of a cluster into events.
- * @param renamed what a member of an earlier status is called now
+ * @param earlier the last status of another plan, and the seeds that this one replaces
  */
 export const createHistory = (
   plan: ClusterPlan,
   adapter: Adapter,
   restored: ClusterStatus | null,
   leaderChanges: LeaderChanges,
-  renamed: (node: NodeId) => NodeId,
+  earlier: { readonly status: ClusterStatus | null; readonly seeds: ReadonlyMap<NodeId, string | null> },
 ) => {
   const formerLeaders = createFormerLeaders({
     cluster: plan.id,
@@ -66,7 +67,10 @@ export const createHistory = (
     electionTimeoutMs: plan.electionTimeoutMs,
   });
   let before = restored;
-  let leadership = restored?.leader ?? null;
+  const renames = renamesOf(earlier.status, plan, earlier.seeds);
+  let isRenaming = renames.size > 0;
+  let leadership = renamedLeader(earlier.status?.leader ?? null, renames);
+  leaderChanges.rename(renames, earlier.seeds.size > 0);
   /** The last known summary of its replication groups. */
   let lastGroups: GroupsSummary | null = null;
   /** The commit index at which writes got stuck; null: they aren't. */
@@ -82,7 +86,7 @@ export const createHistory = (
     ): EventDraft[] => {
       const stateOf = (node: NodeId): NodeState => liveness(node).state;
       const index = view.commit?.index ?? null;
-      const changes = transitions(before, status, stateOf, leadership, renamed);
+      const changes = transitions(before, status, stateOf, leadership, (node) => nameIn(plan, node));
       const drafts = leaderChanges.follow(changes, status, mono).map(withCommitIndex(index));
       leadership = knownLeadership(leadership, status, stateOf);
       // Writes that failed, or members that don't respond, don't show that the cluster is committing again.
@@ -98,7 +102,11 @@ export const createHistory = (
       );
       lastGroups = view.groups ?? lastGroups;
       before = status;
-      return drafts;
+      const last = drafts.at(-1);
+      if (!isRenaming || last === undefined) return drafts;
+      isRenaming = false;
+      // With this, the timeline continues a member's lanes under its new id.
+      return drafts.with(-1, { ...last, detail: { ...last.detail, renamed: Object.fromEntries(renames) } });
     },
   };
 };

@@ -4,6 +4,8 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import { sameTenure } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Renames } from './renames.ts';
+
 /** A leader hands over before it stops, or is replaced afterwards. */
 const HANDOVER_MS: Ms = 30_000;
 /** The range of the rule `LeaderChurn`. */
@@ -23,6 +25,11 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
   const expire = (times: Map<NodeId, Ms>, before: Ms): void =>
     times.forEach((at, node) => at >= before || times.delete(node));
   return {
+    /** @param wereSeeds a leader that the seeds alone didn't show is found next, not elected */
+    rename: (renames: Renames, wereSeeds: boolean): void => {
+      if (leader !== null && renames.has(leader)) leader = renames.get(leader) ?? null;
+      if (wereSeeds && leader === null) wasKnown = false;
+    },
     /** A member's port is closed. */
     stopped: (node: NodeId, at: Ms): void => void stoppedAt.set(node, at),
     /** Takes the events that led to a status. The leader that we find at first was elected at an unknown time. */

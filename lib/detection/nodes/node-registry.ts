@@ -1,5 +1,6 @@
-import { createGroup, nameIn } from '#lib/consensus/group.ts';
+import { createGroup } from '#lib/consensus/group.ts';
 import type { Group } from '#lib/consensus/group.ts';
+import { nameIn } from '#lib/consensus/history/renames.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import { labelsKey } from '#lib/model/series/labels.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';

@@ -48,6 +48,21 @@ test('reports a cause once, keeps it while the cluster changes, and ends it when
   assert.equal(monitor.state.projection().clusters.get('kv')?.diagnosis, undefined);
 });
 
+test('the restart that repairs a reported fault needs no attention, but that of another member does', () => {
+  const isDead = (node: string, now: number): boolean => node === 'kv-3' && isBroken(now);
+  const afterRestartOf = (restarted: string): string =>
+    saidOf({
+      answers: (node, now) =>
+        isDead(node, now) || (node === restarted && isBroken(now) && now >= HEALED_MS - 1500)
+          ? 'refused'
+          : 'ok',
+      hears: (_node, peer, now) => !isDead(peer, now),
+      adds: (node, now) => (node === restarted && now >= HEALED_MS ? { incarnation: 'second' } : {}),
+    }).said.join();
+  assert.doesNotMatch(afterRestartOf('kv-3'), /restarted/);
+  assert.match(afterRestartOf('kv-4'), /kv-4 restarted/);
+});
+
 test('the title of an event counts the nodes beyond three, and its detail has them all', () => {
   const isDead = (node: string, now: number): boolean => node !== 'kv-1' && now >= BROKEN_MS;
   const { said, monitor } = saidOf({

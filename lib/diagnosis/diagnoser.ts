@@ -5,7 +5,7 @@ import type { EventDraft, JsonObject } from '#lib/model/event.ts';
 import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
-import type { ClusterId } from '#lib/model/clusters/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
@@ -46,6 +46,8 @@ interface Patient {
   isReported: boolean;
   /** The log lines and failed requests that it has considered. They often arrive later than it is made. */
   quoted: ReadonlySet<string>;
+  /** When each node was last part of a reported fault. */
+  readonly faultyAt: Map<NodeId, Ms>;
 }
 
 /** Diagnoses that differ only in confidence have the same key. */
@@ -61,6 +63,14 @@ const SILENCING: readonly CauseKind[] = ['frozen', 'host-gone', 'cut-off'];
 /** Nobody needs to be told why nodes in maintenance are away. */
 const isPlanned = ({ subjects }: Cause, nodes: Projection['nodes']): boolean =>
   subjects.length > 0 && subjects.every((node) => isMaintained(nodes.get(node)));
+
+/** A new process may only show in an endpoint that is read rarely. */
+const REPAIR_MS = 30_000;
+
+/** A restart that ends a reported fault is its repair. Repeated ones are a crash loop, which is another cause. */
+const isRepair = ({ cause, since }: Diagnosis[number], { faultyAt }: Patient): boolean =>
+  cause.kind === 'restart' &&
+  cause.subjects.every((node) => since - (faultyAt.get(node) ?? -Infinity) < REPAIR_MS);
 
 /**
  * The findings to report. A node that a peer still hears from is neither frozen nor down: the fault lies between it
@@ -200,6 +210,7 @@ export const createDiagnoser = (state: MonitorState) => {
       diagnosis: [],
       isReported: cluster.diagnosis !== undefined,
       quoted: new Set(),
+      faultyAt: new Map(),
     };
     patients.set(cluster.id, patient);
     const { memory, snapshot } = observe(patient.memory, observation, at.wall);
@@ -213,9 +224,13 @@ export const createDiagnoser = (state: MonitorState) => {
     const { nodes } = state.projection();
     // The verdict on a cluster that can't be read quotes the rejection already.
     const isUnreadable = effectOf(cluster) === 'hides';
-    const findings = reportable(patient, snapshot, nodes).filter(
-      ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall) && !(isUnreadable && cause.kind === 'rejected'),
-    );
+    for (const node of patient.faultyAt.keys()) if (!nodes.has(node)) patient.faultyAt.delete(node);
+    for (const node of before?.nodes ?? []) patient.faultyAt.set(node, at.wall);
+    const findings = reportable(patient, snapshot, nodes)
+      .filter((finding) => !isRepair(finding, patient))
+      .filter(
+        ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall) && !(isUnreadable && cause.kind === 'rejected'),
+      );
     const found = withUnstableNodes(statusOf(findings, snapshots, cluster, nodes), cluster, nodes, at.wall);
     const now = withFailingChecks(found, cluster, nodes);
     const [first] = now?.news ?? [];

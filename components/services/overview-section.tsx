@@ -30,13 +30,19 @@ export const InfrastructureSection = ({ data }: { data: InfrastructureDto | unde
   const calls = data.calls.filter(
     ({ isFailing, hasFailed, requestsPerSecond }) => isFailing || hasFailed || requestsPerSecond === null,
   );
+  // Counters arrive seconds after their requests.
+  const untilAt =
+    data.calls
+      .flatMap(({ counted }) => counted?.until ?? [])
+      .toSorted()
+      .at(-1) ?? data.at;
   return (
     <section className="mb-6 grid gap-y-4">
       {counts.calls > 0 && (
         <div className="min-w-0">
           <SectionHead
-            title={t('services.title')}
-            note={t(calls.length === 0 ? 'services.none-failing' : 'ui.last-5min')}
+            title={t('services.between')}
+            note={calls.length === 0 ? t('services.none-failing', { untilAt }) : t('ui.last-5min')}
           >
             <Link href={SERVICES_HREF} className="quiet ml-auto text-12">
               {calls.length === 0

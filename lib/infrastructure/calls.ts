@@ -30,10 +30,12 @@ export interface Call {
   readonly errorShare: number | null;
   /** The same share among the latest responses. */
   readonly currentErrorShare: number | null;
-  /** Whether the latest requests fail, or get no response at all. */
+  /** Whether the latest requests fail, or get no response at all, and there are enough of them to tell. */
   readonly isFailing: boolean;
-  /** The same for the five minutes as a whole. */
+  /** Whether requests failed in the five minutes as a whole, however few there were. */
   readonly hasFailed: boolean;
+  /** The requests that the state rests on, and their period. Null: unknown. */
+  readonly counted: (Outcomes & { readonly spanMs: Ms; readonly until: Ms }) | null;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
   /** Its numbers count new TCP connections instead of requests. */
@@ -75,6 +77,7 @@ interface Sum extends Counts {
   readonly recent: Counts;
   /** The longest time that one of its counters covers. */
   spanMs: number;
+  recentMs: Ms;
   firstAt: Ms;
   lastAt: Ms;
   isTransferring: boolean;
@@ -91,6 +94,7 @@ const addRequests = (sum: Sum, growth: Growth): void => {
   sum.isOfSample =
     (sum.spanMs === 0 || sum.isOfSample) && growth.labels.service_namespace === SAMPLE_NAMESPACE;
   sum.spanMs = Math.max(sum.spanMs, growth.spanMs);
+  sum.recentMs = Math.max(sum.recentMs, growth.recentMs);
   sum.firstAt = Math.min(sum.firstAt, growth.lastAt - growth.spanMs);
   sum.lastAt = Math.max(sum.lastAt, growth.lastAt);
 };
@@ -105,6 +109,19 @@ const outcomesOf = ({ requests, responses, failures }: Counts, inFlight: number)
     : { total: responses, failed: Math.min(failures, responses) };
 
 const fails = ({ total, failed }: Outcomes): boolean => failed / total >= FAILING_SHARE;
+
+/** Fewer failures may be chance. */
+export const MIN_FAILURES = 5;
+/** Of a call with little traffic, so many are enough if they are most of its requests. */
+const MIN_MAJORITY = 3;
+/** Any number is enough if nothing has succeeded for so long. */
+const WITHOUT_SUCCESS_MS = 3 * 60_000;
+
+const clearlyFails = ({ total, failed }: Outcomes, spanMs: Ms): boolean =>
+  fails({ total, failed }) &&
+  (failed >= MIN_FAILURES ||
+    (failed >= MIN_MAJORITY && failed > total / 2) ||
+    (failed === total && spanMs >= WITHOUT_SUCCESS_MS));
 
 const UNKNOWN: CallEnd = { id: '', name: '', namespace: '' };
 const endOf = (name: WorkloadName | null): CallEnd =>
@@ -143,6 +160,7 @@ const createSums = ({ endsOf, reporterOf }: Mesh, pods: ReadonlyMap<string, Pod>
       ...ends,
       reporter,
       spanMs: 0,
+      recentMs: 0,
       firstAt: Infinity,
       lastAt: -Infinity,
       isTransferring: false,
@@ -172,6 +190,10 @@ const callOf = (
     all: outcomesOf(hasResults ? all : NONE, 0),
     recent: outcomesOf(hasResults ? recent : NONE, all.responses === 0 ? 0 : MAX_IN_FLIGHT),
   };
+  const recentlyFails = clearlyFails(outcomes.recent, all.recentMs);
+  const counted = recentlyFails
+    ? { ...outcomes.recent, spanMs: all.recentMs }
+    : { ...outcomes.all, spanMs: countedMs(all) };
   return {
     from,
     to,
@@ -181,7 +203,8 @@ const callOf = (
       : null,
     errorShare: shareOf(all),
     currentErrorShare: shareOf(recent),
-    isFailing: fails(outcomes.recent),
+    isFailing: fails(outcomes.recent) && clearlyFails(counted, counted.spanMs),
+    counted: Number.isFinite(reporter) ? { ...counted, until: all.lastAt } : null,
     hasFailed: fails(outcomes.all),
     p50Ms: null,
     p99Ms: null,

@@ -64,6 +64,43 @@ test('a call fails as its latest requests do, whatever the average of five minut
   assert.deepEqual(afterOutage(228, 278), [[false, 0, true, 0.17]]);
 });
 
+test('a few failures among few requests are only counted, but a rare call that keeps failing is failing', () => {
+  /** @param failed how many have failed after some seconds */
+  const stateOf = (minutes: number, everyS: number, failed: (s: number) => number): string => {
+    const metrics = (s: number): string =>
+      istioMetrics([
+        { ...call, requests: Math.floor(s / everyS) - failed(s) },
+        { ...call, code: '503', requests: failed(s) },
+      ]);
+    const { isFailing, hasFailed, counted } = known({ 'istio/web': metrics }, { minutes }).calls[0] ?? {};
+    return `${isFailing ? 'failing' : hasFailed ? 'failed' : 'ok'}: ${counted?.failed} of ${counted?.total} in ${counted?.spanMs}`;
+  };
+  assert.equal(
+    stateOf(0.25, 2.5, (s) => (s < 15 ? 0 : 2)),
+    'failed: 2 of 6 in 15000',
+  );
+  assert.equal(
+    stateOf(5, 2.5, (s) => Math.floor(s / 60)),
+    'ok: 5 of 120 in 300000',
+  );
+  assert.equal(
+    stateOf(5, 2.5, (s) => (s < 300 ? 0 : 4)),
+    'failing: 4 of 6 in 15000',
+  );
+  assert.equal(
+    stateOf(5, 2.5, (s) => s / 15),
+    'failing: 20 of 120 in 300000',
+  );
+  assert.equal(
+    stateOf(5, 60, (s) => Math.max(0, Math.floor(s / 60) - 2)),
+    'failing: 3 of 5 in 300000',
+  );
+  assert.equal(
+    stateOf(5, 300, (s) => Math.floor(s / 300)),
+    'failing: 1 of 1 in 300000',
+  );
+});
+
 test('Istio: requests that reached no workload fail at the one behind the service, or else at the service', () => {
   const unreached = { from: 'web.shop', to: 'unknown.unknown', code: '503' };
   const { calls, counts } = known({

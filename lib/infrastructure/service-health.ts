@@ -1,10 +1,9 @@
 import type { ServiceFailure } from '#lib/model/service.ts';
 import { naturally } from '#lib/model/strings/natural.ts';
 
+import { MIN_FAILURES } from './calls.ts';
 import type { Call, CallEnd, Outcomes } from './calls.ts';
 
-/** Fewer failures in five minutes may be chance. */
-const MIN_FAILURES = 5;
 /** The latest requests decide alone if there are so many, if so many failed, or if so many succeeded and none failed. */
 const ENOUGH = { total: 100, failed: 10, flawless: 20 };
 /** Failed calls explain the errors of their caller if they number at least this share of them. */

@@ -30,6 +30,8 @@ export interface Growth {
   readonly increase: number;
   /** The part of it in the last 15 seconds, or in the last interval of a counter that is scraped less often. */
   readonly recent: number;
+  /** The time that `recent` covers. */
+  readonly recentMs: Ms;
   readonly spanMs: Ms;
   readonly lastAt: Ms;
 }
@@ -55,6 +57,7 @@ const growthOf = ({ labels, samples }: FoundSeries, at: Ms): Growth => {
   let last = -1;
   let increase = 0;
   let recent = 0;
+  let recentMs = 0;
   for (let i = 0; i < instants.length; i += 1) {
     if (stale.has(i)) continue;
     const value = values[i] ?? 0;
@@ -64,12 +67,15 @@ const growthOf = ({ labels, samples }: FoundSeries, at: Ms): Growth => {
     increase += step;
     const time = instants[i] ?? 0;
     const isLatest = i === instants.length - 1 && at - time < 2 * (time - (instants[last] ?? time));
-    if (at - time < RECENT_MS || isLatest) recent += step;
+    if (at - time < RECENT_MS || isLatest) {
+      recent += step;
+      recentMs += time - (instants[last] ?? time);
+    }
     if (first < 0) first = i;
     last = i;
   }
   const lastAt = instants[last] ?? at;
-  return { labels, increase, recent, spanMs: lastAt - (instants[first] ?? at), lastAt };
+  return { labels, increase, recent, recentMs, spanMs: lastAt - (instants[first] ?? at), lastAt };
 };
 
 const sourceOf = (samples: Samples, at: Ms, bounds: Partial<EvalOptions>, isOwn: Accepts): Source => ({

@@ -22,5 +22,7 @@ export const CriticalSchema = z.object({
       target: z.string(),
     }),
   ),
+  /** What couldn’t be read in time, so that something critical may be missing. */
+  unread: z.enum(['probes', 'alerts']).optional(),
 });
 export type CriticalDto = z.infer<typeof CriticalSchema>;

@@ -36,15 +36,25 @@ const nodesOf = ({ node, host }: CriticalQuery, { nodes }: State) => {
   return host == null ? null : [...nodes.values()].filter(({ status }) => placeOf(status).host === host);
 };
 
+interface Probes {
+  readonly failing: readonly FailingProbes[];
+  /** The jobs whose probes couldn't be read; null: not even that is known. */
+  readonly unreadJobs: readonly string[] | null;
+}
+const NO_PROBES: Probes = { failing: [], unreadJobs: [] };
+
 /** Queries may wait behind others, and the alerts mustn't wait with them. */
-const failingProbes = (at: Ms | null): Promise<FailingProbes[]> =>
-  within(
+const readProbes = async (at: Ms | null): Promise<Probes> => {
+  const { infrastructure } = liveInfrastructure();
+  // Asked at once, this takes no longer than the alerts, which come from the same thread.
+  const jobs = infrastructure.probeJobs(at).catch(() => null);
+  const failing = await within(
     PROBES_MS,
-    liveInfrastructure()
-      .infrastructure.failingProbes(at)
-      .catch(() => []),
-    () => [],
+    infrastructure.failingProbes(at).catch(() => null),
+    () => null,
   );
+  return failing === null ? { failing: [], unreadJobs: await jobs } : { failing, unreadJobs: [] };
+};
 
 /** The critical alerts and failing probes that a headline must add to its verdict, now or at a past time. */
 export const readCritical = async (query: CriticalQuery): Promise<CriticalDto> => {
@@ -62,12 +72,15 @@ export const readCritical = async (query: CriticalQuery): Promise<CriticalDto> =
     isForHeadline: true,
     limit: MAX_ALERTS,
   };
-  const [{ total, alerts }, probes] = await Promise.all([
+  const [{ total, alerts }, { failing, unreadJobs }] = await Promise.all([
     now.alerts(asked),
-    service === null && host === null ? failingProbes(at) : [],
+    service === null && host === null ? readProbes(at) : NO_PROBES,
   ]);
   const own =
     nodes?.flatMap(({ clusters }) => clusters.map(({ id }) => id)) ?? (cluster === null ? null : [cluster]);
+  // A job gets another id if a cluster has its name.
+  const clusterOf = (job: string): string => (state.clusters.has(`${job}-targets`) ? `${job}-targets` : job);
+  const isOwn = (job: string): boolean => own?.includes(clusterOf(job)) ?? true;
   return {
     count: total,
     alerts: alerts.map(({ status, subject = null }) => ({
@@ -80,13 +93,9 @@ export const readCritical = async (query: CriticalQuery): Promise<CriticalDto> =
         acknowledgedUntil(status) > state.at ? (status.acknowledgement?.by ?? null) : null,
       ),
     })),
-    probes: probes
-      .map(({ job, count, target }) => ({
-        // A job gets another id if a cluster has its name.
-        cluster: state.clusters.has(`${job}-targets`) ? `${job}-targets` : job,
-        count,
-        target: visible(target),
-      }))
-      .filter((each) => own?.includes(each.cluster) ?? true),
+    probes: failing
+      .filter(({ job }) => isOwn(job))
+      .map(({ job, count, target }) => ({ cluster: clusterOf(job), count, target: visible(target) })),
+    ...((unreadJobs?.some(isOwn) ?? true) && { unread: 'probes' }),
   };
 };

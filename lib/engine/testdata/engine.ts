@@ -629,6 +629,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
   },
   infrastructure: {
     failingProbes: async () => [],
+    probeJobs: async () => [],
     find: async () => [],
     read: async () => ({
       at: AT,

@@ -67,7 +67,9 @@ export const readInfrastructure = async (
       isReady,
       workload: workloadId(owner),
     })),
-    calls: calls.map((call) => CallSchema.parse(call)),
+    calls: calls.map(({ counted, ...call }) =>
+      CallSchema.parse({ ...call, counted: counted && { ...counted, until: iso(counted.until) } }),
+    ),
   };
 };
 

@@ -48,10 +48,19 @@ export const CallSchema = z.object({
   p99Ms: z.number().nullable(),
   /** The share of errors in the last 15 seconds, or between the last two scrapes if they are further apart. */
   currentErrorShare: share,
-  /** Whether at least 5% of those latest requests fail, or none gets a response. */
+  /** Whether at least 5% of those latest requests fail, or none gets a response, and enough have failed to rule out chance. */
   isFailing: z.boolean(),
-  /** The same for the last five minutes as a whole. */
+  /** Whether 5% failed in the last five minutes as a whole, however few there were. */
   hasFailed: z.boolean(),
+  /** The requests that the state rests on: the latest if they show a failure, or else those of up to five minutes. */
+  counted: z
+    .object({
+      total: z.number(),
+      failed: z.number(),
+      spanMs: z.number(),
+      until: z.string().meta({ format: 'date-time' }),
+    })
+    .nullable(),
   /** Its numbers count new TCP connections instead of requests. */
   isTcp: z.boolean(),
   /** Whether the server has lately sent data over TCP connections, which may be old ones. */

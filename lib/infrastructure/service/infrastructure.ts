@@ -2,7 +2,7 @@ import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { QueryRunner } from '#lib/query/service/query-runner.ts';
 
-import { failingProbesAt } from '../failing-probes.ts';
+import { failingProbesAt, probeJobsAt } from '../failing-probes.ts';
 import type { FailingProbes } from '../failing-probes.ts';
 import { callsOver, infrastructureAt, partOf } from '../infrastructure.ts';
 import type { Infrastructure, InfrastructurePart, Selected } from '../infrastructure.ts';
@@ -44,6 +44,7 @@ export const createInfrastructure = (samples: Samples, runner: QueryRunner, cloc
     /** @param at null: now */
     failingProbes: (at: Ms | null): Promise<FailingProbes[]> =>
       runner.run(BOUNDS, (memory) => failingProbesAt(samples, at ?? clock.wall(), memory)),
+    probeJobs: async (at: Ms | null): Promise<string[]> => probeJobsAt(samples, at ?? clock.wall()),
     /** The workloads whose id contains all words. */
     find: async (at: Ms | null, words: string, limit: number): Promise<Workload[]> => {
       const { workloads } = await (at === null ? readNow() : readAt(at));

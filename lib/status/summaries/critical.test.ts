@@ -32,3 +32,11 @@ test('so does a failing probe, before it has an alert', () => {
   assert.deepEqual(said('healthy', { ...NOTHING_CRITICAL, probes }), ['critical.probes']);
   assert.deepEqual(said('up', { ...firing(null), probes }), ['critical.alert-of', 'critical.probes']);
 });
+
+test('unread probes put “healthy” in doubt, and hide neither a fault nor an alert', () => {
+  const unread: CriticalDto = { ...NOTHING_CRITICAL, unread: 'probes' };
+  assert.deepEqual(said('healthy', unread), ['critical.unread']);
+  assert.equal(withCritical(plainHeadline('healthy', VERDICT), unread).mark, 'unknown');
+  assert.deepEqual(said('degraded', unread), ['verdict']);
+  assert.deepEqual(said('healthy', { ...firing(null), unread: 'probes' }), ['critical.alert-of']);
+});

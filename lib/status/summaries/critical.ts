@@ -9,6 +9,7 @@ import type { Headline } from './headline.ts';
 type Mark = Headline['mark'];
 
 export const NOTHING_CRITICAL: CriticalDto = { count: 0, alerts: [], probes: [] };
+export const UNREAD_CRITICAL: CriticalDto = { ...NOTHING_CRITICAL, unread: 'alerts' };
 
 const OUTAGES: ReadonlySet<Mark> = new Set(['lost', 'at-risk', 'down', 'cut-off', 'critical']);
 
@@ -40,8 +41,14 @@ export const criticalTitle = (mark: Mark, critical: CriticalDto): Text | null =>
   const isExplained =
     !isWell(mark) && mark !== 'maintenance' && critical.alerts.every(({ incident }) => incident !== null);
   if (OUTAGES.has(mark) || isExplained) return null;
-  return [...alertsSentence(critical), ...probesSentence(critical)][0] ?? null;
+  const { unread } = critical;
+  const doubt = unread !== undefined && isWell(mark) ? message('critical.unread', { unread }) : null;
+  return [...alertsSentence(critical), ...probesSentence(critical)][0] ?? doubt;
 };
+
+/** The mark beside that title. */
+export const criticalMark = ({ count, probes }: CriticalDto): 'critical' | 'unknown' =>
+  count + probes.length > 0 ? 'critical' : 'unknown';
 
 /** The headline of a panel with what is critical. It has the names of alerts, but not their texts, which may be private. */
 export const withCritical = (headline: Headline, critical: CriticalDto): Headline => {
@@ -53,7 +60,7 @@ export const withCritical = (headline: Headline, critical: CriticalDto): Headlin
     subject === null ? message('alert.firing', { rule }) : message('alert.firing.of', { rule, subject }),
   );
   const verdict = isWell(headline.mark) ? [] : [headline.title, ...headline.cause];
-  return { mark: 'critical', title, cause: [...each, ...said.slice(1), ...verdict], names };
+  return { mark: criticalMark(critical), title, cause: [...each, ...said.slice(1), ...verdict], names };
 };
 
 /** Whether the row of a healthy cluster or check must show that something of it is critical. */

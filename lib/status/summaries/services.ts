@@ -17,26 +17,30 @@ interface Trouble {
 }
 
 const callTrouble = (
-  { from, to, isFailing, isTcp, currentErrorShare, errorShare }: CallDto,
+  { from, to, isFailing, isTcp, currentErrorShare, counted }: CallDto,
   translate: Translate,
 ): Trouble => {
   const names = {
     from: from.name || translate(message('services.other-callers')),
     to: to.name || translate(message('ui.state.unknown')),
   };
-  if (!isFailing)
-    return { title: null, detail: message('services.failed', { ...names, share: errorShare ?? 1 }) };
+  const detail =
+    counted === null || (isFailing && currentErrorShare === null)
+      ? message('services.silent', names)
+      : message('services.counted', {
+          ...names,
+          unit: isTcp ? 'connections' : 'requests',
+          failed: Math.round(counted.failed),
+          total: Math.round(counted.total),
+          spanMs: 1000 * Math.round(counted.spanMs / 1000),
+          untilAt: counted.until,
+        });
+  if (!isFailing) return { title: null, detail };
   return {
     title: isTcp
       ? message('service.failing', { service: names.to, unit: 'connections' })
       : message('headline.requests-fail', { name: names.to }),
-    detail:
-      currentErrorShare === null
-        ? message('services.silent', names)
-        : message(isTcp ? 'services.connections-fail' : 'services.fails', {
-            ...names,
-            share: currentErrorShare,
-          }),
+    detail,
   };
 };
 

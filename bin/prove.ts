@@ -30,6 +30,7 @@ const PROOFS: Readonly<
   pushes: { args: ['bench/pushes.ts'], isMarkdown: true },
   'open-files': { args: ['bench/open-files.ts'] },
   busy: { args: ['bench/busy.ts'] },
+  'first-minute': { args: ['bench/first-minute.ts'] },
   clusters: { args: ['bench/clusters.ts'] },
   names: { args: ['bench/names.ts'] },
   dependencies: { args: ['bench/dependencies.ts'] },

@@ -7,6 +7,7 @@ import type { OpenMetricsContentType } from 'prom-client';
 import { z } from 'zod';
 
 import { arrivesFromMonitor, begin, conditionsBody, GOOD_CONDITIONS, isLost } from '#demo/conditions.ts';
+import { answerOf, nameLeader, untilStarted } from '#demo/starting.ts';
 import { heartbeatOf } from '#demo/statement.ts';
 import { b3Of, contextOf, createTelemetry } from '#demo/telemetry.ts';
 import type { TraceContext } from '#demo/telemetry.ts';
@@ -33,8 +34,6 @@ const writeAnswer = z.object({ leader: z.string().nullable() });
 
 const WRITE_TIMEOUT_MS = 1000;
 const KEYS = 50;
-const START_WITHIN_MS = 10_000;
-const ASK_EVERY_MS = 200;
 
 const life = { id: identity.id, incarnation: randomUUID(), startedAt: new Date().toISOString() };
 const stopping = new AbortController();
@@ -158,18 +157,6 @@ const askStock = async (count: number, trace: TraceContext): Promise<Outcome> =>
   return (await call({ ...identity.stock, service: 'stock' }, path, null, signal, trace)).outcome;
 };
 
-/** Resolves when a member names the leader of its group, so that no order fails only because the cluster is starting. */
-const untilLed = async (members: Readonly<Record<string, string>>): Promise<void> => {
-  for (const end = performance.now() + START_WITHIN_MS; performance.now() < end; await sleep(ASK_EVERY_MS))
-    for (const address of Object.values(members)) {
-      const signal = AbortSignal.timeout(WRITE_TIMEOUT_MS);
-      const status: unknown = await fetch(`http://${address}/status`, { signal })
-        .then((response) => response.json())
-        .catch(() => null);
-      if (typeof writeAnswer.safeParse(status).data?.leader === 'string') return;
-    }
-};
-
 /** Takes orders at a steady rate. A new one starts on time even if an earlier one is in flight. */
 const takeOrders = async (): Promise<void> => {
   const writers = Object.entries(identity.targets).map(
@@ -195,7 +182,16 @@ const takeOrders = async (): Promise<void> => {
     if (failed.length > 0) telemetry.log('ERROR', `order ${number} failed: ${failed.join(', ')}`, span);
     else telemetry.log('INFO', `order ${number} taken in ${Math.round(performance.now() - began)} ms`, span);
   };
-  await Promise.all(Object.values(identity.targets).map(untilLed));
+  const { targets, stock } = identity;
+  await untilStarted(async () => {
+    const groups = await Promise.all(
+      Object.values(targets).map((members) => nameLeader(Object.values(members))),
+    );
+    return (
+      groups.every((named) => named.includes(true)) &&
+      (stock === null || (await answerOf(stock.address, '/health')) !== null)
+    );
+  });
   while (!stopping.signal.aborted) {
     void order();
     await sleep(1000 / identity.writesPerSecond, undefined, { signal: stopping.signal }).catch(
@@ -237,6 +233,7 @@ const onStock = async (item: string, request: IncomingMessage, response: ServerR
   await begin(conditions, response);
   const signal = AbortSignal.timeout(WRITE_TIMEOUT_MS);
   for (const member of readable.slice()) {
+    if (signal.aborted) break; // or one late answer would count as a failed request to each member
     const [node, address] = member;
     const { outcome, body } = await call({ node, address, service: 'kv' }, `/kv/${item}`, null, signal, span);
     if (outcome !== 'ok') {

@@ -312,3 +312,10 @@ test(
     );
   },
 );
+
+test('it has started only when each member knows a leader, so that the first write check works', async (t) => {
+  const cluster = await (await folder(t)).start();
+  const all = cluster.describe().groups.flatMap((group) => group.members);
+  for (const status of await Promise.all(all.map(({ address }) => getJson(address, '/status'))))
+    assert.equal(typeof status?.leader, 'string');
+});

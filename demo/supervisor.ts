@@ -7,6 +7,7 @@ import { entryFile } from '#lib/runtime/installation.ts';
 import type { DemoDescription, DemoMember, FaultCommand } from '#demo/description.ts';
 import { refusal } from '#lib/model/refusal.ts';
 
+import { nameLeader, untilStarted } from '#demo/starting.ts';
 import { Child } from '#demo/supervisor/child.ts';
 import type { Fault, FaultKind } from '#demo/supervisor/faults.ts';
 import { conditionsOf, FAULT_KINDS, MONITOR, valueOf } from '#demo/supervisor/faults.ts';
@@ -126,6 +127,13 @@ class Supervisor implements SampleCluster {
 
   async startAll(): Promise<void> {
     await Promise.all([...this.#children.keys()].map((node) => this.#start(node)));
+    // Before the first election, each member would refuse the monitor's write check.
+    const members = this.config().clusters.flatMap((cluster) =>
+      cluster.members.map(({ address }) => address),
+    );
+    await untilStarted(
+      async () => this.#options.signal.aborted || (await nameLeader(members)).every(Boolean),
+    );
   }
 
   config(): SampleConfig {

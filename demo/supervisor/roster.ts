@@ -1,10 +1,12 @@
+import type { SAMPLE_CLUSTERS } from '#lib/model/sample-cluster.ts';
+
 /**
  * A node of the sample cluster. Hosts run several nodes: if one refuses a probe, another shows that the host is up.
  * Two zones have two hosts, since the loss of a zone with one host looks like the loss of that host.
  */
 export interface Seat {
   readonly node: string;
-  readonly group: 'kv' | 'px' | 'services';
+  readonly group: (typeof SAMPLE_CLUSTERS)[number];
   readonly zone: string;
   readonly host: string;
 }

@@ -12,3 +12,6 @@ export interface SampleRun {
   readonly nodes: readonly string[];
   readonly addresses: readonly string[];
 }
+
+/** The ids of its clusters. */
+export const SAMPLE_CLUSTERS = ['kv', 'px', 'services'] as const;

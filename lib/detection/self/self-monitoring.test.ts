@@ -83,16 +83,17 @@ test('a clock that is set is reported with its direction, and isn’t a pause', 
   assert.equal(health.stallSeconds(), 0);
 });
 
-test('a monitor that is late again and again says so, until it ran well for ten seconds', () => {
+test('a monitor that is late again and again says so, until it ran well for twenty seconds', () => {
   const { health, run, tick, log } = start();
   run(1000);
   for (let i = 0; i < 3; i += 1) tick(400);
   assert.deepEqual(log(), ['2200 Quorate is running slowly, so failures may be detected late.']);
   assert.ok(health.holds(9000));
-  run(9950);
+  run(19_950);
+  assert.ok(!health.holds(22_150), 'verdicts don’t wait for the announcement');
   assert.deepEqual(log(), []);
   run(50);
-  assert.deepEqual(log(), ['12200 Quorate is running normally again.']);
+  assert.deepEqual(log(), ['22200 Quorate is running normally again.']);
 });
 
 test('slow ticks while there is nothing to monitor aren’t pauses, but a pause in that time is one', () => {
@@ -125,4 +126,15 @@ test('a pause just after idle time isn’t taken for a suspension, because the o
     output.end().events.map(({ kind }) => kind),
     ['monitor.stall'],
   );
+});
+
+test('on a busy machine, running slowly is announced once, and its end when the pauses are over', () => {
+  const { run, tick, log } = start();
+  for (const calmMs of [1000, 1000, 1000, 12_000, 12_000, 12_000]) {
+    run(calmMs);
+    tick(400);
+  }
+  assert.match(log().join('|'), /^\d+ Quorate is running slowly[^|]+$/);
+  run(21_000);
+  assert.match(log().join('|'), /^\d+ Quorate is running normally again\.$/);
 });

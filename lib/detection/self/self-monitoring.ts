@@ -77,7 +77,8 @@ export const createSelfMonitoring = (output: Output) => {
   };
 
   const emitDegraded = (): void => {
-    const isDegraded = health.multiplier() >= DEGRADED_MULTIPLIER;
+    // It ends below where it begins, or each further pause on a busy machine would announce it anew.
+    const isDegraded = health.multiplier() >= DEGRADED_MULTIPLIER - Number(degraded);
     if (isDegraded === degraded) return;
     degraded = isDegraded;
     const title = message(isDegraded ? 'monitor.degraded' : 'monitor.healthy');

@@ -259,7 +259,7 @@ const PAGES = [
       .split('/')
       .slice(1, -1)
       .filter((part) => !part.startsWith('('))
-      .join('/')}`.replaceAll(/\[(?:\.\.\.)?(\w+)\]/g, '{$1}'),
+      .join('/')}`.replaceAll(/\[+(?:\.\.\.)?(\w+)\]+/g, '{$1}'),
   ),
   ...globSync('public/*').map((file) => file.slice('public'.length)),
 ].sort();

@@ -13,14 +13,16 @@ import {
   ROOT,
 } from '#lib/runtime/installation.ts';
 
+import { copyManual } from './build/manual.ts';
 import { writeNotices } from './build/notices.ts';
 import { buildPages } from './build/pages.ts';
 import { buildServer } from './build/server.ts';
 
 const SOURCES = [
-  '{app,bin,components,demo,lib,public}/**',
+  '{app,bin,components,demo,docs,lib,public}/**',
   '{proxy,tailwind.config}.ts',
   '*.mjs',
+  'CHANGELOG.md',
   'package*.json',
 ];
 
@@ -42,6 +44,7 @@ const build = async (): Promise<void> => {
   writeFileSync(BASE_PATH_FILE, `${basePath}\n`);
   await buildServer(basePath);
   buildPages(basePath);
+  copyManual();
   writeNotices();
   writeFileSync(COMMIT_FILE, `${currentCommit()}\n`);
 };

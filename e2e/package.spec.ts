@@ -105,6 +105,11 @@ for (const [name, sourceOf] of Object.entries({
         await page.goto(`${product.url}${address}`);
         await expect(page.getByText(/is the leader|is healthy/).first()).toBeVisible();
       }
+      await page.goto(`${product.url}/help/getting-started`);
+      await page
+        .locator('article img')
+        .first()
+        .evaluate((picture: HTMLImageElement) => picture.decode());
       const image = await fetch(`${product.url}${embed.path.replace('?', '/image?')}`);
       expect(image.headers.get('content-type')).toBe('image/png');
       const { events } = await product.get<EventsDto>('/api/events?cluster=orders');

@@ -1,5 +1,7 @@
 import path from 'node:path';
 
+import { anchorOf } from '#lib/view/manual.ts';
+
 const FENCED = /^( *)```(\w*).*\n([\s\S]*?)^ *```$/gm;
 /** The target of a link or image within the repository. */
 const LINK = /\]\((?!\w+:)([^)\s]+)\)/g;
@@ -21,12 +23,7 @@ export const inlineYaml = (page: string): string[] =>
 
 /** The anchors that GitHub gives to the headings. */
 const anchorsOf = (page: string): string[] =>
-  [...page.replaceAll(FENCED, '').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N}_ -]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+  [...page.replaceAll(FENCED, '').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchorOf(heading));
 
 /**
  * Finds the links of a page to files or headings that don't exist.

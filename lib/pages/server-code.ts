@@ -17,6 +17,8 @@ import { countClusters, readCluster, readClusters, readNode, readStatus } from '
 import { systemNames } from '#lib/targets/api/targets.ts';
 import { readTrace } from '#lib/traces/api/traces.ts';
 
+import { readManualPage } from './manual.ts';
+
 /** What pages use of the server's code. They get it from `server.ts`. */
 export const SERVER_CODE = {
   AT,
@@ -38,6 +40,7 @@ export const SERVER_CODE = {
   readFramedEmbed,
   readIncidentHead,
   readInfrastructure,
+  readManualPage,
   readNode,
   readOpenIncidents,
   readRule,

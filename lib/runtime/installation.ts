@@ -12,6 +12,8 @@ export const DIST: string = path.join(ROOT, 'dist');
 /** A build writes it last. */
 export const COMMIT_FILE: string = path.join(DIST, 'COMMIT');
 export const BASE_PATH_FILE: string = path.join(DIST, 'BASE_PATH');
+/** The folder that has `docs` and the changelog of the running code. */
+export const MANUAL_ROOT: string = IS_BUNDLED ? DIST : ROOT;
 
 export const VERSION: string = manifest.version;
 

@@ -36,6 +36,8 @@ const PATHS = [
   '/settings/notifications',
   '/settings/watchdogs',
   `/settings/notifications?${PAST}`,
+  '/help',
+  '/help/getting-started',
 ];
 
 for (const [theme, lang, width, half] of [

@@ -219,7 +219,7 @@ test('the start page offers three ways to begin, and one click starts the sample
   await eventually('all are up', async () => (await product.get<NodesDto>('/api/nodes')).counts.up === 10);
 
   const first = pidsOf(await product.get<DemoDto>('/api/demo'));
-  await page.getByRole('button', { name: 'Inject faults' }).click();
+  await page.getByRole('button', { name: 'Break something' }).click();
   await page.getByLabel('Also remove its data').uncheck();
   await page.getByRole('button', { name: 'Stop the sample cluster' }).click();
   await expect(page.locator('h1')).toContainText('Start monitoring');

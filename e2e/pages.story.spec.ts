@@ -7,14 +7,18 @@ test('theme and language survive a reload, and keyboard shortcuts open every pag
   sample,
 }) => {
   await openPage(page, sample.url);
+  await page.getByRole('button', { name: 'Preferences' }).click();
+  expect(await seriousFaultsOf(page)).toEqual([]);
   await page.getByRole('button', { name: 'Theme' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.reload();
   await untilAlive(page);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('button', { name: /Language/ }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(page.getByTestId('verdict')).toContainText('集群');
+  await page.keyboard.press('Escape');
   for (const [key, path] of [
     ['t', '/topology'],
     ['n', '/nodes'],
@@ -26,6 +30,7 @@ test('theme and language survive a reload, and keyboard shortcuts open every pag
     ['d', '/dashboards'],
     ['l', '/rules'],
     ['s', '/settings/targets'],
+    ['h', '/help'],
     ['o', '/'],
   ] as const) {
     await page.keyboard.press('g');
@@ -72,6 +77,18 @@ test('by keyboard, anything is found and opened, a view is saved, and the page f
   await expect(page.getByRole('navigation', { name: 'Pages' })).toBeVisible();
 });
 
+test('a list has the tabs of its section, and an item only marks its entry', async ({ page, sample }) => {
+  await openPage(page, `${sample.url}/nodes`);
+  const entries = page.getByRole('navigation', { name: 'Pages' });
+  const tabs = page.getByRole('navigation', { name: 'Clusters' });
+  await expect(entries.getByRole('link')).toHaveCount(9);
+  await expect(tabs.getByRole('link')).toHaveText(['Clusters', 'Nodes']);
+  await expect(tabs.locator('[aria-current]')).toHaveText('Nodes');
+  await openPage(page, `${sample.url}/nodes/kv-1`);
+  await expect(entries.locator('[aria-current]')).toHaveText('Clusters');
+  await expect(tabs).toHaveCount(0);
+});
+
 test('on a phone, the bottom bar has four pages and a menu with the rest', async ({ page, sample }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, sample.url);
@@ -79,8 +96,7 @@ test('on a phone, the bottom bar has four pages and a menu with the rest', async
   await expect(bar.getByRole('link')).toHaveCount(4);
   await bar.getByRole('button', { name: 'More' }).click();
   const more = page.getByRole('dialog', { name: 'More' });
-  await more.getByRole('button', { name: 'Theme' }).click();
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(more.getByRole('link')).toHaveText(['Rules', 'Explore', 'Share', 'Help', 'Settings']);
   expect(await seriousFaultsOf(page)).toEqual([]);
   await more.getByRole('link', { name: 'Rules' }).click();
   await expect(page).toHaveURL(`${sample.url}/rules`);

@@ -87,7 +87,7 @@ test('the sample is removed during an incident, for good, and a user’s service
   const at = new Date().toISOString();
 
   await openPage(page, product.url);
-  await page.getByRole('button', { name: 'Inject faults' }).click();
+  await page.getByRole('button', { name: 'Break something' }).click();
   await page.getByRole('button', { name: 'Stop the sample cluster' }).click();
   await page.waitForEvent('load');
   await expect(page.locator('h1')).toContainText('Start monitoring');

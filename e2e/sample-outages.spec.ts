@@ -10,7 +10,7 @@ import type { Sample } from './sample.ts';
 /** Presses a button of the fault panel, and waits until there is one open incident, with that cause. */
 const inject = async (page: Page, sample: Sample, name: string, cause: RegExp): Promise<void> => {
   await openPage(page, sample.url);
-  await page.getByRole('button', { name: 'Inject faults' }).click();
+  await page.getByRole('button', { name: 'Break something' }).click();
   await page.getByRole('button', { name }).click();
   await page.keyboard.press('Escape');
   let causes: string[] = [];

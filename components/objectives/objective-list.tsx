@@ -4,7 +4,6 @@ import { useState } from 'react';
 
 import { useIsReadOnly } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { RulesNav } from '#components/rules/rules-nav.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
 import { useTranslations } from '#components/translations.tsx';
@@ -38,7 +37,6 @@ export const ObjectiveList = () => {
   );
   return (
     <>
-      <RulesNav />
       <div className="flex flex-wrap items-start gap-3">
         <h1 className="verdict min-w-[min(100%,240px)] flex-1">
           <Verdict objectives={objectives} />

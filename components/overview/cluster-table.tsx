@@ -19,6 +19,7 @@ import { Tolerance } from '#components/marks/tolerance.tsx';
 import { LevelMark, StateCount } from '#components/marks/state.tsx';
 import { clusterHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
+import { useSample } from '#components/shell/use-sample.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
@@ -58,6 +59,18 @@ const LeaderName = ({ cluster, node }: { cluster: ClusterRowDto; node: string })
     among={useShortNames([node, ...votersOf(cluster)], LEADER_CHARS, 'node')}
   />
 );
+
+/** Beside the user's own clusters, those of the sample are marked. */
+const System = ({ cluster: { id, system } }: Pick<RowProps, 'cluster'>) => {
+  const t = useTranslations();
+  const { ids, isAlone } = useSample();
+  return (
+    <span className="text-12 whitespace-nowrap text-ink-3">
+      {system}
+      {!isAlone && ids.includes(id) && <span className="tag ml-2">{t('ui.sample.tag')}</span>}
+    </span>
+  );
+};
 
 const Leader = ({ cluster }: Pick<RowProps, 'cluster'>) => {
   const { since } = useTimes();
@@ -126,7 +139,7 @@ const Row = ({ cluster, log, isFirst, isMarked, hasConsensus }: RowProps & { has
           <Link href={pageOf(cluster)} className="mr-1 font-head">
             <Name kind="cluster" id={cluster.id} />
           </Link>{' '}
-          <span className="text-12 whitespace-nowrap text-ink-3">{cluster.system}</span>
+          <System cluster={cluster} />
         </td>
         {hasConsensus && (
           <>
@@ -196,7 +209,7 @@ const Phone = ({ cluster, log, isFirst, isMarked }: RowProps) => {
         <Link href={pageOf(cluster)} className="font-head after:absolute after:inset-0">
           <Name kind="cluster" id={cluster.id} />
         </Link>{' '}
-        <span className="text-12 whitespace-nowrap text-ink-3">{cluster.system}</span>
+        <System cluster={cluster} />
       </span>
       <LevelHistory log={log} cluster={cluster.id} width={72} />
       {hasNews(cluster) && !isFirst && (

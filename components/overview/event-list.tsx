@@ -55,6 +55,22 @@ const DETAIL: ReadonlySet<EventDto['kind']> = new Set([
 
 const NOTABLE = EVENT_KINDS.filter((kind) => !DETAIL.has(kind));
 
+/**
+ * Quorate's routine. A pause that delays detection raises `MonitorDegraded`, whose events stay, like those of a failed
+ * message, a rejected configuration, a crashed thread or a lost network.
+ */
+const HOUSEKEEPING: ReadonlySet<EventDto['kind']> = new Set([
+  'config.loaded',
+  'monitor.stall',
+  'monitor.suspended',
+  'monitor.degraded',
+  'notification.sent',
+]);
+
+/** A later start ends a time in which nothing was monitored, perhaps after a crash. */
+const isFirstStart = ({ kind, detail }: EventDto): boolean =>
+  kind === 'monitor.started' && detail.lastAliveAt === null;
+
 const FOLD_FROM = 4;
 
 interface Entry {
@@ -215,10 +231,12 @@ export const EventList = ({
   node = null,
   cluster = null,
   limit,
+  hasHousekeeping = true,
 }: {
   node?: string | null;
   cluster?: string | null;
   limit: number;
+  hasHousekeeping?: boolean;
 }) => {
   const t = useTranslations();
   const lang = useLang();
@@ -226,8 +244,9 @@ export const EventList = ({
   const incidentOf = useIncidentOf(incidents);
   const { events: live, beginnings, nodes } = useSnapshot();
   const { text: to, isPast } = useInstant();
+  const kinds = NOTABLE.filter((kind) => hasHousekeeping || !HOUSEKEEPING.has(kind));
   const { data, error, mutate } = useJson(
-    address('/api/events', { limit: 200, lang, kind: node === null ? NOTABLE : null, to, node, cluster }),
+    address('/api/events', { limit: 200, lang, kind: node === null ? kinds : null, to, node, cluster }),
     { revalidateOnFocus: false, revalidateIfStale: !isPast, keepPreviousData: true },
   );
   // The stream only contains events after its start, so reload those between the first request and that start.
@@ -252,7 +271,8 @@ export const EventList = ({
       (node === null || event.node === node) &&
       (cluster === null || known.has(event.id) || isOfCluster(event)) &&
       (to === null || event.at <= to) &&
-      (node !== null || !DETAIL.has(event.kind)),
+      (node !== null || kinds.includes(event.kind)) &&
+      (hasHousekeeping || !isFirstStart(event)),
   );
   if (all.length === 0) return <p className="text-ink-3">{t('ui.no-events')}</p>;
   return (

@@ -4,6 +4,7 @@ import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
+import { ManualLinks } from '#components/help/manual-links.tsx';
 import { useCritical } from '#components/alerts/use-critical.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
@@ -16,17 +17,17 @@ import { topologyHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
-import { useRange } from '#components/shell/time-range.ts';
+import { useSample } from '#components/shell/use-sample.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
 import { largestFleet, sizeOf, worstFirst } from '#lib/status/summaries/clusters.ts';
 
-import { ChangeLanes } from './change-lanes.tsx';
 import { ClusterTable } from './cluster-table.tsx';
 import { Totals } from './counts.tsx';
-import { EventList } from './event-list.tsx';
+import { FiringAlerts } from './firing-alerts.tsx';
 import { NoCluster } from './no-cluster.tsx';
+import { RecentChanges } from './recent-changes.tsx';
 import { useKinds } from './use-kinds.ts';
 import { Verdict } from './verdict.tsx';
 
@@ -61,27 +62,6 @@ const Topology = ({ cluster: { id, title = id } }: { cluster: ClusterRowDto }) =
   );
 };
 
-const Timeline = () => {
-  const t = useTranslations();
-  const { spanMs, text } = useRange();
-  return (
-    <section className="mb-3">
-      <SectionHead title={t('ui.what-changed')} note={text} />
-      <ChangeLanes spanMs={spanMs} />
-    </section>
-  );
-};
-
-const Events = ({ limit }: { limit: number }) => {
-  const t = useTranslations();
-  return (
-    <section>
-      <SectionHead title={t('ui.events')} note={t('ui.newest-first')} />
-      <EventList limit={limit} />
-    </section>
-  );
-};
-
 /** Commits are normally one second apart. */
 const DISK_SLOW_MS = 5000;
 
@@ -98,7 +78,10 @@ const Notices = ({ status }: { status: StatusDto | null }) => {
     <div role="alert" className="mb-4 grid gap-1">
       {notices.map((notice) => (
         <p key={notice} className="st flex whitespace-pre-wrap text-down-ink">
-          <Glyph name="down" /> {notice}
+          <Glyph name="down" />{' '}
+          <span>
+            <ManualLinks text={notice} />
+          </span>
         </p>
       ))}
     </div>
@@ -142,6 +125,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   ).length;
   const table = (
     <>
+      <FiringAlerts />
       {affected > 1 ? (
         <FleetGrid clusters={sorted} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />
       ) : (
@@ -151,6 +135,8 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
       {kinds.checks.length + paused.length > 0 && <CheckTable checks={kinds.checks} paused={paused} />}
     </>
   );
+  // The sample's notice has its own button.
+  const add = useSample().isAlone ? null : <AddButton />;
   const isHub = status?.isHub === true;
   const configured = isHub || (status?.configured ?? true);
   // The sample cluster was stopped, or the configuration is now empty. The first start has its own page.
@@ -176,7 +162,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
             {!isFleetAlone && clusters.length > 0 && <Totals clusters={sorted} />}
             {/* With a fixed width, neither button moves when the other one appears. */}
             <span className="wide flex w-22 flex-none flex-wrap lg:w-40 lg:flex-nowrap">
-              <AddButton />
+              {add}
               <span className="ml-auto flex">
                 <EmbedButton panel="overview" />
               </span>
@@ -187,23 +173,16 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
         </>
       )}
       {/* On a phone, the summary needs the whole width. A hub has its own head. */}
-      <div className={isHub ? 'mb-4' : 'phone mb-4'}>
-        <AddButton />
-      </div>
-      {isDrawn ? (
+      <div className={isHub ? 'mb-4' : 'phone mb-4'}>{add}</div>
+      {isDrawn && (
         <div className="mb-6 grid gap-x-8 gap-y-6 lg:grid-cols-2">
           <Topology cluster={worst} />
-          <div className="min-w-0">
-            <Timeline />
-            <Events limit={6} />
-          </div>
+          <RecentChanges limit={6} hasLanes />
         </div>
-      ) : (
-        (!isHub || clusters.length > 0) && <Timeline />
       )}
       {fleet !== null && <FleetSection key={fleet.id} cluster={fleet} isAlone={isFleetAlone} />}
       <InfrastructureSection data={services} />
-      {!isDrawn && <Events limit={14} />}
+      {!isDrawn && <RecentChanges limit={14} hasLanes={!isHub || clusters.length > 0} />}
     </>
   );
 };

@@ -1,7 +1,7 @@
 import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { Level } from '#lib/model/clusters/node.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import { clustersTitle, hasNews, isLargeGroup, worstFirst } from '#lib/status/summaries/clusters.ts';
+import { clustersTitle, isLargeGroup, worstFirst } from '#lib/status/summaries/clusters.ts';
 
 /**
  * One sentence about all clusters, and what to say besides; null: there are none.
@@ -16,15 +16,9 @@ export const useHeadline = (
   const translate = useTranslate();
   const [worst] = worstFirst(clusters);
   if (worst === undefined) return null;
-  const said = {
+  return {
     level: worst.verdict.level,
     sentence: translate(clustersTitle(worst, clusters, hosts, lang, translate)),
+    lede: clusters.length === 1 && isLargeGroup(worst) ? t('fleet.no-quorum') : '',
   };
-  if (clusters.length === 1 && isLargeGroup(worst)) return { ...said, lede: t('fleet.no-quorum') };
-  const [weakest] = clusters
-    .flatMap(({ name, quorum }) =>
-      quorum === null ? [] : { name, margin: Math.max(0, quorum.margin.pessimistic) },
-    )
-    .toSorted((a, b) => a.margin - b.margin);
-  return { ...said, lede: weakest === undefined || hasNews(worst) ? '' : t('ui.heading.weakest', weakest) };
 };

@@ -25,7 +25,7 @@ export interface ExprFault {
 const HIGHLIGHT = HighlightStyle.define([
   { tag: [tags.keyword, tags.function(tags.variableName)], fontWeight: '600', color: 'var(--ink)' },
   { tag: tags.string, color: 'var(--series-1)' },
-  { tag: tags.number, color: 'var(--series-6)' },
+  { tag: tags.number, color: 'color-mix(in srgb, var(--series-3) 65%, var(--ink))' },
   { tag: tags.comment, color: 'var(--ink-3)' },
   { tag: tags.invalid, color: 'var(--st-down-ink)' },
 ]);

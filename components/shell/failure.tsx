@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { toast } from 'sonner';
 
+import { ManualLinks } from '#components/help/manual-links.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { messageOf } from '#lib/model/message-of.ts';
 
@@ -17,7 +18,7 @@ export const Failure = ({
 }) =>
   message == null ? null : (
     <p role="alert" className={`text-down-ink ${className}`}>
-      {message}
+      <ManualLinks text={message} />
     </p>
   );
 

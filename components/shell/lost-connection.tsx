@@ -71,7 +71,7 @@ export const LostBand = () => {
   const isolated = useIsolated();
   const needsLogin = useProxyLogin(lostAt !== null);
   return (
-    <div role="alert">
+    <div role="alert" className="absolute inset-x-0 top-full">
       {lostAt !== null && (
         <p className="lost-band" data-testid="connection-lost">
           {t('ui.connection-lost', { lostAt: new Date(lostAt).toISOString() })}{' '}

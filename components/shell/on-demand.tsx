@@ -31,3 +31,4 @@ export const onDemand = <Props extends Openable>(load: () => Promise<React.Compo
 
 /** For the frame, which every page loads. */
 export const LazyOverlay = onDemand(async () => (await import('./dialog.tsx')).Overlay);
+export const LazyPopover = onDemand(async () => (await import('./popover.tsx')).BarPopover);

@@ -20,20 +20,11 @@ import { Overlay } from './dialog.tsx';
 import { Failure, showFailure } from './failure.tsx';
 import { checkHref, clusterHref, hostHref, incidentHref, nodeHref, ruleHref, serviceHref } from './hrefs.ts';
 import { useSnapshot } from './live.ts';
-import { PAGES } from './pages.ts';
+import { SECTIONS } from './pages.ts';
 import { useJson, useRead } from './read.ts';
 import { useDebounced } from './use-debounced.ts';
 
 const TYPING_MS = 120;
-const SETTINGS = [
-  { href: '/rules/objectives', code: 'objectives.title' },
-  { href: '/settings/notifications', code: 'ui.receivers' },
-  { href: '/settings/watchdogs', code: 'watchdogs.title' },
-  { href: '/settings/senders', code: 'senders.title' },
-  { href: '/settings/instances', code: 'instances.title' },
-  { href: '/settings/accounts', code: 'accounts.title' },
-  { href: '/settings/changes', code: 'audit.title' },
-] as const;
 
 /** Something that the palette can open or do. */
 export interface Entry {
@@ -254,13 +245,17 @@ const Finder = ({
   const { data, error } = useRead(asked === '' ? null : address('/api/search', { q: asked }));
   const hits = useHits(words === '' ? undefined : data, go);
   const views = useViews(words, go, onSave);
-  const pages = [...PAGES, ...SETTINGS].map(({ href, code }): Entry => ({
-    id: href,
-    text: t(code),
-    run: () => go(href),
-  }));
+  const pages = SECTIONS.flatMap((section) =>
+    section.pages.map(({ href, code, key }): Entry => ({
+      id: href,
+      text: t(code),
+      ...(code !== section.code && { note: t(section.code) }),
+      ...(key !== undefined && { keys: `g ${key}` }),
+      run: () => go(href),
+    })),
+  );
   const matching = (entries: readonly Entry[]): Entry[] =>
-    entries.filter((entry) => matchesAll(words, [entry.text]));
+    entries.filter((entry) => matchesAll(words, [entry.text, entry.note ?? '']));
   const groups = [
     ...hits,
     { heading: t('palette.views'), entries: matching(views.open) },

@@ -1,4 +1,4 @@
-import { Moon } from 'lucide-react';
+import { Languages, Moon } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 
 import { Button } from '#components/marks/button.tsx';
@@ -9,8 +9,9 @@ import { rememberLang, toggleTheme } from './preferences.ts';
 export const ThemeButton = () => {
   const t = useTranslations();
   return (
-    <Button className="ghost" aria-label={t('ui.theme')} title={t('ui.theme')} onClick={toggleTheme}>
+    <Button className="ghost" onClick={toggleTheme}>
       <Moon size={16} strokeWidth={1.5} aria-hidden="true" />
+      {t('ui.theme')}
     </Button>
   );
 };
@@ -23,13 +24,14 @@ export const LanguageButton = () => {
   return (
     <Button
       className="ghost"
-      aria-label={`${t('ui.language')}: ${lang === 'en' ? '中文' : 'EN'}`}
+      aria-label={`${t('ui.language')}: ${lang === 'en' ? '中文' : 'English'}`}
       onClick={() => {
         rememberLang(lang === 'en' ? 'zh' : 'en');
         router.refresh();
       }}
     >
-      {lang === 'en' ? '中文' : 'EN'}
+      <Languages size={16} strokeWidth={1.5} aria-hidden="true" />
+      {lang === 'en' ? '中文' : 'English'}
     </Button>
   );
 };

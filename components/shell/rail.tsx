@@ -1,54 +1,43 @@
 import { Ellipsis } from 'lucide-react';
 import { usePathname } from 'next/navigation';
-import { Fragment, useState } from 'react';
+import { useState } from 'react';
 
 import { useTranslations } from '#components/translations.tsx';
 
 import { useAlertCounts } from './alert-counts.ts';
 import { LazyOverlay } from './on-demand.tsx';
 import { Link } from './link.tsx';
-import { PAGES } from './pages.ts';
-import { LanguageButton, ThemeButton } from './preference-buttons.tsx';
-
-const isCurrent = (href: string, path: string): boolean =>
-  href === '/' ? path === '/' : path.startsWith(href.replace(/\/targets$/, ''));
+import { sectionOf, SECTIONS } from './pages.ts';
+import type { Section } from './pages.ts';
 
 /** The pages that don't fit in the navigation bar on phones. */
-const More = ({ path }: { path: string }) => {
+const More = ({ current }: { current: Section | undefined }) => {
   const t = useTranslations();
   const [open, setOpen] = useState(false);
-  const pages = PAGES.filter(({ onPhone }) => !onPhone);
+  const sections = SECTIONS.filter(({ isOnPhone }) => isOnPhone !== true);
   return (
     <>
       <button
         type="button"
         className="more"
         aria-label={t('ui.more')}
-        aria-current={pages.some(({ href }) => isCurrent(href, path)) ? 'true' : undefined}
+        aria-current={current !== undefined && sections.includes(current) ? 'true' : undefined}
         onClick={() => setOpen(true)}
       >
         <Ellipsis size={17} strokeWidth={1.5} aria-hidden="true" />
         <span className="tab">{t('ui.more')}</span>
       </button>
       <LazyOverlay open={open} onClose={() => setOpen(false)} title={t('ui.more')} shape="pop">
-        <ul className="mb-2">
-          {pages.map(({ href, code, icon: Icon }) => (
+        <ul className="divide-y divide-line">
+          {sections.map(({ pages: [{ href }], code, icon: Icon }) => (
             <li key={href}>
-              <Link
-                href={href}
-                className="flex min-h-11 items-center gap-3 border-b border-line"
-                onClick={() => setOpen(false)}
-              >
+              <Link href={href} className="flex min-h-11 items-center gap-3" onClick={() => setOpen(false)}>
                 <Icon size={17} strokeWidth={1.5} aria-hidden="true" />
                 {t(code)}
               </Link>
             </li>
           ))}
         </ul>
-        <div className="flex gap-2">
-          <ThemeButton />
-          <LanguageButton />
-        </div>
       </LazyOverlay>
     </>
   );
@@ -56,7 +45,7 @@ const More = ({ path }: { path: string }) => {
 
 export const Rail = () => {
   const t = useTranslations();
-  const path = usePathname();
+  const current = sectionOf(usePathname());
   const counts = useAlertCounts();
   const firing = counts === null ? 0 : counts.critical + counts.warning;
   return (
@@ -71,31 +60,25 @@ export const Rail = () => {
         </svg>
         <b>Quorate</b>
       </span>
-      {PAGES.map(({ href, code, icon: Icon, onPhone, group }, i) => (
-        <Fragment key={href}>
-          {group !== null && group !== PAGES[i - 1]?.group && (
-            <span className="section wide">
-              <span>{t(`ui.nav.${group}`)}</span>
-            </span>
+      {SECTIONS.map(({ pages: [{ href }], code, icon: Icon, isOnPhone, isAtBottom }) => (
+        <Link
+          href={href}
+          key={href}
+          aria-label={href === '/alerts' && firing > 0 ? t('alerts.badge', { count: firing }) : t(code)}
+          aria-current={code === current?.code ? 'page' : undefined}
+          className={`${isOnPhone ? '' : 'wide'} ${isAtBottom ? 'bottom' : ''}`}
+        >
+          <Icon size={17} strokeWidth={1.5} aria-hidden="true" />
+          <span className="tab">{t(code)}</span>
+          {href === '/alerts' && firing > 0 && (
+            <span
+              className={counts?.critical === 0 ? 'badge' : 'badge critical'}
+              data-count={firing > 99 ? '99+' : firing}
+            />
           )}
-          <Link
-            href={href}
-            aria-label={href === '/alerts' && firing > 0 ? t('alerts.badge', { count: firing }) : t(code)}
-            aria-current={isCurrent(href, path) ? 'page' : undefined}
-            className={`${onPhone ? '' : 'wide'} ${i === PAGES.length - 1 ? 'last' : ''}`}
-          >
-            <Icon size={17} strokeWidth={1.5} aria-hidden="true" />
-            <span className="tab">{t(code)}</span>
-            {href === '/alerts' && firing > 0 && (
-              <span
-                className={counts?.critical === 0 ? 'badge' : 'badge critical'}
-                data-count={firing > 99 ? '99+' : firing}
-              />
-            )}
-          </Link>
-        </Fragment>
+        </Link>
       ))}
-      <More path={path} />
+      <More current={current} />
     </nav>
   );
 };

@@ -15,7 +15,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { browserNow, syncClock } from '#lib/view/client/server-clock.ts';
 
 import { Canary } from './canary.tsx';
-import { LazyOverlay, onDemand } from './on-demand.tsx';
+import { onDemand } from './on-demand.tsx';
 import { showFailure } from './failure.tsx';
 import { useInstant } from './instant.tsx';
 import { useHref } from './link.tsx';
@@ -25,7 +25,10 @@ import { Timed, useIsolated } from './lost-connection.tsx';
 import { useIsOpening } from './opening.tsx';
 import { toggleTheme } from './preferences.ts';
 import type { Entry } from './palette.tsx';
+import { PAGES } from './pages.ts';
 import { Rail } from './rail.tsx';
+import { SampleBand, SampleControls } from './sample-notice.tsx';
+import { SectionTabs } from './section-tabs.tsx';
 import { Strip } from './strip.tsx';
 import { TimeField } from './time-field.tsx';
 import { goTo, setWall, step } from './travel.ts';
@@ -37,57 +40,7 @@ import { useWall } from './use-wall.ts';
 
 const FaultDrawer = onDemand(async () => (await import('#components/faults/fault-drawer.tsx')).FaultDrawer);
 const Palette = onDemand(async () => (await import('./palette.tsx')).Palette);
-
-const GO = {
-  o: '/',
-  t: '/topology',
-  n: '/nodes',
-  c: '/clusters',
-  a: '/alerts',
-  i: '/incidents',
-  l: '/rules',
-  e: '/explore',
-  r: '/traces',
-  g: '/logs',
-  d: '/dashboards',
-  s: '/settings/targets',
-} as const;
-const KEYS = [
-  ['Ctrl K', 'ui.keys.palette'],
-  ['g o · g t · g n · g c · g a · g i · g l · g e · g r · g g · g d · g s', 'ui.keys.go'],
-  ['j k · Enter · e · /', 'incidents.keys'],
-  ['a', 'alerts.acknowledge-key'],
-  ['s', 'silences.key'],
-  ['[ · ]', 'ui.keys.step'],
-  ['.', 'ui.keys.now'],
-  ['t', 'ui.keys.time'],
-  ['f', 'ui.keys.faults'],
-  ['d', 'ui.keys.theme'],
-  ['?', 'ui.keys.help'],
-  ['Esc', 'ui.keys.close'],
-] as const;
-
-const Help = ({ open, onClose }: { open: boolean; onClose: () => void }) => {
-  const t = useTranslations();
-  return (
-    <LazyOverlay open={open} onClose={onClose} title={t('ui.keys.title')} shape="pop">
-      <dl className="mt-2 grid grid-cols-2 gap-x-4 gap-y-2">
-        {KEYS.map(([keys, code]) => (
-          <div key={keys} className="contents">
-            <dt className="flex flex-wrap content-start gap-1">
-              {keys.split(' · ').map((key) => (
-                <span key={key} className="kbd">
-                  {key}
-                </span>
-              ))}
-            </dt>
-            <dd className="text-ink-2">{t(code)}</dd>
-          </div>
-        ))}
-      </dl>
-    </LazyOverlay>
-  );
-};
+const Shortcuts = onDemand(async () => (await import('./shortcuts.tsx')).Shortcuts);
 
 /** Why the snapshot at the page's time is unavailable. */
 const Failure = () => {
@@ -113,7 +66,7 @@ const Failure = () => {
   );
 };
 
-type Opened = 'add' | 'faults' | 'help' | 'palette' | 'time';
+type Opened = 'add' | 'faults' | 'keys' | 'palette' | 'time';
 
 /** What the palette can do besides opening pages. */
 const useCommands = (open: (next: Opened) => void): Entry[] => {
@@ -134,7 +87,7 @@ const useCommands = (open: (next: Opened) => void): Entry[] => {
       : []),
     { id: 'theme', text: t('palette.theme'), keys: 'd', run: toggleTheme },
     { id: 'wall', text: t('palette.wall'), run: () => setWall(true) },
-    { id: 'help', text: t('ui.keys.title'), keys: '?', run: opening('help') },
+    { id: 'keys', text: t('ui.keys.title'), keys: '?', run: opening('keys') },
   ];
 };
 
@@ -178,7 +131,8 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
       if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
       const isSecond = event.timeStamp - wentAt.current < 1000;
       wentAt.current = -Infinity;
-      if (isSecond && event.key in GO && mayLeave()) router.push(href(GO[event.key as keyof typeof GO]));
+      const page = isSecond ? PAGES.find(({ key }) => key === event.key) : undefined;
+      if (page !== undefined && mayLeave()) router.push(href(page.href));
       else if (event.key === 'g') wentAt.current = event.timeStamp;
       else if (event.key === '[')
         void step('back').then((found) => found || toast(t('ui.time.no-earlier')), showFailure);
@@ -189,7 +143,7 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         setOpen('time');
       } else if (event.key === 'f' && !isPast) setOpen('faults');
       else if (event.key === 'd') toggleTheme();
-      else if (event.key === '?') setOpen('help');
+      else if (event.key === '?') setOpen('keys');
     };
     addEventListener('keydown', onKey);
     document.body.dataset.alive = ''; // the page now handles keys and clicks
@@ -205,8 +159,8 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
       </a>
       <Rail />
       <Strip
-        onFaults={() => setOpen('faults')}
-        onHelp={() => setOpen('help')}
+        sample={<SampleControls onOpen={setOpen} />}
+        onKeys={() => setOpen('keys')}
         onSearch={() => setOpen('palette')}
         time={<TimeField open={open === 'time'} onOpen={(isOpen) => setOpen(isOpen ? 'time' : null)} />}
       />
@@ -217,6 +171,8 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         ref={main}
         data-opening={isOpening ? '' : undefined}
       >
+        {!isWall && <SampleBand onOpen={setOpen} />}
+        {!isWall && <SectionTabs />}
         <Failure />
         <Canary />
         <Troubles />
@@ -236,7 +192,7 @@ const Frame = ({ children }: { children: React.ReactNode }) => {
         setText={setSearched}
       />
       <LazyAddDialog open={open === 'add'} onClose={() => setOpen(null)} />
-      <Help open={open === 'help'} onClose={() => setOpen(null)} />
+      <Shortcuts open={open === 'keys'} onClose={() => setOpen(null)} />
       <Toaster position="bottom-right" style={{ fontFamily: 'inherit' }} />
     </div>
   );

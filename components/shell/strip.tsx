@@ -1,19 +1,17 @@
-import { Keyboard, Search, Zap } from 'lucide-react';
+import { Search } from 'lucide-react';
 
 import { LoginLink } from '#components/accounts/login-link.tsx';
-import { useRights } from '#components/accounts/rights.tsx';
 import { useReader } from '#components/accounts/reader.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { clockTime } from '#lib/view/format/time.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
-import { ClusterPicker } from './cluster-picker.tsx';
 import { useInstant } from './instant.tsx';
 import { Link } from './link.tsx';
 import { useSnapshot } from './live.ts';
 import { LostBand } from './lost-connection.tsx';
-import { LanguageButton, ThemeButton } from './preference-buttons.tsx';
+import { PreferencesMenu } from './preferences-menu.tsx';
 import { useBrowserClock, useStoppedAt } from './use-now.ts';
 
 const STALE_MS = 10_000;
@@ -22,7 +20,7 @@ const STALE_MS = 10_000;
 const wholeMinutes = (ms: number): number =>
   ms < 60_000 ? Math.max(0, ms) : Math.floor(ms / 60_000) * 60_000;
 
-/** The age or the time of the snapshot. It changes to "stale since" when frames stop arriving. */
+/** The age or the time of the snapshot. While it is fresh, only screen readers and wall mode get it. */
 const SnapshotAge = () => {
   const t = useTranslations();
   const lang = useLang();
@@ -54,12 +52,17 @@ const SnapshotAge = () => {
       </span>
     );
   if (now === 0 || receivedAt === 0 || at === null)
-    return isLost ? null : <span className="text-ink-3">{t('ui.connecting')}</span>;
+    return isLost ? null : <span className="wide text-ink-3">{t('ui.connecting')}</span>;
   const ageMs = Math.max(0, now - receivedAt);
   const isStale = ageMs > STALE_MS || (!connected && ageMs > 3000);
   return (
-    <span role="status" aria-live="off" data-testid="snapshot-age">
-      <span className="text-ink-3 max-xl:hidden">{t('ui.updated')} </span>
+    <span
+      role="status"
+      aria-live="off"
+      className={isStale ? 'truncate' : 'not-in-data-wall:sr-only'}
+      data-testid="snapshot-age"
+    >
+      {!isStale && <span className="text-ink-3">{t('ui.updated')} </span>}
       {isStale ? (
         <b className="text-suspect-ink">
           {t('ui.stale', { sinceAt: new Date(toServerTime(receivedAt)).toISOString() })}
@@ -86,45 +89,32 @@ const AccountLink = () => {
 };
 
 export const Strip = ({
-  onFaults,
-  onHelp,
+  onKeys,
   onSearch,
   time,
+  sample,
 }: {
-  onFaults: () => void;
-  onHelp: () => void;
+  onKeys: () => void;
   onSearch: () => void;
   time: React.ReactNode;
+  sample: React.ReactNode;
 }) => {
   const t = useTranslations();
-  const { isPast } = useInstant();
-  const { status } = useSnapshot();
-  const { isEditor } = useRights();
   return (
     <header className="strip">
-      <ClusterPicker />
       {time}
-      <span className="flex-1" />
-      <SnapshotAge />
-      <Button onClick={onSearch}>
+      <Button className="font-normal text-ink-3 min-[1400px]:w-48" onClick={onSearch}>
         <Search size={14} strokeWidth={1.5} aria-hidden="true" />
-        <span className="sr-only">{t('palette.title')}</span>
-        <span className="kbd max-xl:hidden">Ctrl K</span>
+        <span className="max-[1400px]:sr-only">{t('ui.nav.search')}</span>
+        <span className="kbd ml-auto max-[1400px]:hidden">Ctrl K</span>
       </Button>
-      {status?.demo === true && !isPast && isEditor && (
-        <Button aria-label={t('ui.faults')} onClick={onFaults}>
-          <Zap size={14} strokeWidth={1.5} aria-hidden="true" />
-          <span className="max-xl:hidden">{t('ui.faults')}</span>
-        </Button>
-      )}
-      <Button className="ghost wide" aria-label={t('ui.help')} title={t('ui.help')} onClick={onHelp}>
-        <Keyboard size={16} strokeWidth={1.5} aria-hidden="true" />
-      </Button>
-      <span className="wide inline-flex gap-2.5">
-        <ThemeButton />
-        <LanguageButton />
+      <SnapshotAge />
+      <span className="flex-1" />
+      {sample}
+      <span className="wide empty:hidden">
         <AccountLink />
       </span>
+      <PreferencesMenu onKeys={onKeys} />
       <LostBand />
     </header>
   );

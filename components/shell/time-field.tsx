@@ -10,15 +10,13 @@ import { clockTime, localInput, sinceSpan } from '#lib/view/format/time.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
 
 import { useInstant } from './instant.tsx';
-import { onDemand } from './on-demand.tsx';
+import { LazyPopover } from './on-demand.tsx';
 import { RangePicker } from './range-picker.tsx';
 import { useJson } from './read.ts';
 import { Scrubber } from './scrubber.tsx';
 import { useFormerRange } from './time-range.ts';
 import { goTo, isZoomed, NOTABLE, replaceFormerRange, resetZoom } from './travel.ts';
 import { useClock, useNow, useStoppedAt } from './use-now.ts';
-
-const TimePopover = onDemand(async () => (await import('./time-popover.tsx')).TimePopover);
 
 const MINUTE_MS = 60_000;
 const PRESETS_MS = [5, 15, 60, 360, 1440].map((minutes) => minutes * MINUTE_MS);
@@ -142,7 +140,14 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
           <ChevronDown size={12} strokeWidth={1.5} aria-hidden="true" />
         </button>
         {button !== null && (
-          <TimePopover open={open} onClose={() => onOpen(false)} button={button}>
+          <LazyPopover
+            className="time-pop"
+            align="start"
+            aria-label={t('ui.time')}
+            open={open}
+            onClose={() => onOpen(false)}
+            button={button}
+          >
             <div className="min-[1100px]:hidden">
               <Scrubber />
               <div className="mt-1 flex justify-end">
@@ -168,7 +173,7 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
                 {t('ui.time.now-button')}
               </Button>
             )}
-          </TimePopover>
+          </LazyPopover>
         )}
         <div className="max-[1100px]:hidden">
           <Scrubber />

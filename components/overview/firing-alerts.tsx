@@ -1,0 +1,38 @@
+import { Glyph } from '#components/marks/glyphs.tsx';
+import { useFiringAlerts } from '#components/shell/alert-counts.ts';
+import { Link } from '#components/shell/link.tsx';
+import { Pending } from '#components/shell/opening.tsx';
+import { useNameOf, useTranslations } from '#components/translations.tsx';
+
+/** Names the worst firing alerts, also those that belong to no cluster. */
+export const FiringAlerts = () => {
+  const t = useTranslations();
+  const nameOf = useNameOf();
+  const { data, error } = useFiringAlerts();
+  if (data === undefined) return error === undefined && <Pending />;
+  const { alerts, total } = data;
+  if (alerts.length === 0) return null;
+  return (
+    <p className="-mt-2 mb-3 flex flex-wrap items-center gap-x-4 text-12" data-testid="firing-alerts">
+      <span className="text-ink-3">{t('alerts.firing')}</span>
+      {alerts.map(({ id, rule, severity, subject }) => (
+        <Link
+          key={id}
+          href={`/alerts?alert=${encodeURIComponent(id)}`}
+          prefetch={false}
+          className="flex min-h-6 max-w-full items-center gap-1.5 hover:underline"
+        >
+          <Glyph name={severity} />
+          <span className="max-w-96 truncate">
+            <b>{rule}</b> <span className="text-ink-2">{nameOf('subject', subject ?? '')}</span>
+          </span>
+        </Link>
+      ))}
+      {total > alerts.length && (
+        <Link href="/alerts" className="quiet py-1">
+          {t('ui.more-firing', { count: total - alerts.length })}
+        </Link>
+      )}
+    </p>
+  );
+};

@@ -72,7 +72,7 @@ const rowsOf = ({ outcomes }: Results): string[][] =>
 export const conformancePage = (): string =>
   page('Conformance', [
     'Use this page to see what Quorate can and can’t tell about your system. Each system got the same faults on a real cluster, while its own client wrote once a second. After a failure, that client turned to the next member. All clusters except that of OpenSearch had TLS and logins. Two built Quorates watched, one with the [write check](../write-check.md) and one without.',
-    'An outage is a time of 20 s in which every write fails, and must raise a critical alert within those 20 s. A harmless step must page nobody. Whatever ok-to-stop or the margin allowed was stopped, during the fault and right after its repair, and writes had to go on. Mistakes are in bold.',
+    'An outage is a time of 20 s in which every write fails, and must raise a critical alert within those 20 s. A harmless step must page nobody. Whatever ok-to-stop or the failure tolerance allowed was stopped, during the fault and right after its repair, and writes had to go on. Mistakes are in bold.',
     table(
       ['Fault', 'What happens'],
       FAULTS.map(({ name, meaning }) => [code(name), meaning]),

@@ -133,8 +133,8 @@ test('events about failures to spare say what may fail, and what would stop then
     'kv regained quorum.',
   ]);
   assert.deepEqual(said('controllers', one, none), [
-    'kv can now lose 0 controllers and still be managed (was 1).',
-    'kv can’t lose another controller.',
+    'kv can now tolerate 0 controller failures and still be managed (was 1).',
+    'kv can’t tolerate another controller failure.',
   ]);
   assert.deepEqual(said('standby', none, lost, none).slice(0, 1), [
     'kv has no primary, and no replica can take over.',

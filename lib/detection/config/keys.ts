@@ -59,7 +59,9 @@ const clusterKeys = z.strictObject({
   exempt_topics: z
     .array(z.string().regex(/^[\w.*-]{1,249}$/, 'a topic is 1–249 of a–z A–Z 0–9 . _ - with * for any text'))
     .default([])
-    .describe('For `kafka`: topics that the margin and ok-to-stop leave out. `*` stands for any text.'),
+    .describe(
+      'For `kafka`: topics that the failure tolerance and ok-to-stop leave out. `*` stands for any text.',
+    ),
   sasl_mechanism: saslMechanismKey.describe(
     'For `kafka`: how to [log in](../systems/kafka.md#credentials); by default, Quorate tries what the node offers.',
   ),

@@ -122,7 +122,7 @@ void describe('TiKV', () => {
       new Set(['healthy pd-1']),
     );
     const { text, members } = lastOf(moments);
-    assert.equal(text, 'kv is healthy. It can lose 1 PD member and keep its quorum.');
+    assert.equal(text, 'kv is healthy. It can tolerate 1 PD member failure and keep its quorum.');
     assert.deepEqual(
       members.map(({ role }) => role),
       ['leader', 'follower', 'follower'],
@@ -134,7 +134,7 @@ void describe('TiKV', () => {
       play({ endMs: 0, stores: ['Up', 'Up', 'Down', 'Tombstone'], downPeers: 7 }),
     );
     assert.equal(level, 'degraded');
-    assert.equal(text, 'kv is degraded, but PD has a quorum. It can lose 1 more PD member.');
+    assert.equal(text, 'kv is degraded, but PD has a quorum. It can tolerate 1 more PD member failure.');
     assert.equal(
       reason,
       'Active alarms: some regions have a replica that is down, store 10.0.1.3:20160 is down.',

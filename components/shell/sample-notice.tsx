@@ -20,7 +20,9 @@ const Notice = ({ onOpen, className, shrinks }: Props & { className: string; shr
   const { isEditor } = useRights();
   const { ids, isAlone } = useSample();
   if (ids.length === 0) return null;
-  const names = new Intl.ListFormat(localeOf(lang)).format(ids.map((id) => nameOf('cluster', id)));
+  const names = new Intl.ListFormat(localeOf(lang), { style: lang === 'zh' ? 'narrow' : 'long' }).format(
+    ids.map((id) => nameOf('cluster', id)),
+  );
   const label = shrinks ? 'max-xl:sr-only' : '';
   return (
     <div className={`flex min-w-0 items-center gap-2 text-12 ${className}`}>

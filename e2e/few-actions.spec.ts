@@ -71,7 +71,7 @@ test('from an empty start, at most four actions make a frame that works on anoth
   await act(page, 4, [
     () =>
       page
-        .getByRole('navigation')
+        .getByRole('navigation', { name: 'Pages' })
         .getByRole('link', { name: /^Alerts/ })
         .click(),
     () => button(page, 'Embed').click(),

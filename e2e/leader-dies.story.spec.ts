@@ -81,7 +81,7 @@ test.describe('when the leader is killed', () => {
     await expect(overview.getByTestId('margin-kv')).toHaveText('2');
 
     killedAt.from = new Date().toISOString();
-    await overview.getByRole('button', { name: 'Inject faults' }).click();
+    await overview.getByRole('button', { name: 'Break something' }).click();
     await overview.getByRole('button', { name: `Kill ${old}` }).click();
     await overview.keyboard.press('Escape');
   });

@@ -81,7 +81,7 @@ test('with at most twelve actions, one’s own Prometheus is added, its hosts ar
   await expect(page.locator(`[data-host="${hostname()}"]`)).toContainText(/\d%/);
   await expect(page.getByTestId('verdict')).toHaveText('Requests to cart are failing.');
   await expect(page.getByTestId('lede')).toContainText(
-    '50% of the requests from web to cart fail. 2 checks and 1 host are healthy.',
+    /^[\d,]+ of [\d,]+ requests from web to cart failed in the [^<]+ up to [\d:]+\. 2 checks and 1 host are healthy\./,
   );
 
   await act('open Explore', page.getByRole('link', { name: 'Explore' }).click());
@@ -115,17 +115,17 @@ test('by keyboard, a failing call leads from the map of services to its service,
 }) => {
   await addPrometheus();
   await openPage(page, `${product.url}/topology`);
-  await expect(page.locator('.lede')).toContainText('50% of the requests from web to cart fail.');
+  await expect(page.locator('.lede')).toContainText(/\d of [\d,]+ requests from web to cart failed/);
   await expect(page.locator('[data-call="shop/web shop/cart"]')).toContainText('50%');
   expect(await seriousFaultsOf(page)).toEqual([]);
   const overview = await page.request.get(product.url);
   expect(await overview.text(), 'the first headline, before any script runs').toMatch(
-    /of the requests from web to cart fail\. \d checks[^<]* are healthy\./,
+    /requests from web to cart failed in the [^<]+\. \d checks[^<]* are healthy\./,
   );
   const map = page.getByRole('group', { name: /^Map of the calls/ });
   await map.getByRole('link', { name: 'cart' }).press('Enter');
   await expect(page).toHaveURL(/\/services\/shop\/cart$/);
-  await expect(page.locator('.lede')).toContainText('50% of the requests from web to cart fail.');
+  await expect(page.locator('.lede')).toContainText(/\d of [\d,]+ requests from web to cart failed/);
   expect(await seriousFaultsOf(page)).toEqual([]);
   const calls = page.getByTestId('calls-section');
   const range = page.getByRole('combobox', { name: 'Range' });

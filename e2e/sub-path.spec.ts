@@ -150,6 +150,7 @@ notify:
         incident: '1',
         rule: 'ready-NodeDown',
         service: 'shop',
+        page: 'getting-started',
         trace: TRACE,
         dashboard: (await post('/api/dashboards', { name: 'Mine' })).id,
       };
@@ -158,7 +159,7 @@ notify:
       for (const pattern of [...pages, '/graph?g0.expr=up', '/targets/']) {
         await openPage(
           page,
-          url + pattern.replace(/\[\.*(\w+)\]/, (_all, name: string) => examples[name] ?? name),
+          url + pattern.replace(/\[+\.*(\w+)\]+/, (_all, name: string) => examples[name] ?? name),
         );
         await expect(page.getByTestId('snapshot-age')).toContainText(' ago');
         await saveScreenshot(page, `sub-path${pattern.replaceAll(/\W+/g, '-')}`);

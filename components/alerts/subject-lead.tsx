@@ -5,7 +5,13 @@ import { Pending } from '#components/shell/opening.tsx';
 import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import { FAILING_PROBES } from '#lib/model/probes.ts';
 import type { CriticalDto } from '#lib/status/critical-schema.ts';
-import { criticalTitle, isWell, NOTHING_CRITICAL, probesSentence } from '#lib/status/summaries/critical.ts';
+import {
+  criticalMark,
+  criticalTitle,
+  isWell,
+  NOTHING_CRITICAL,
+  probesSentence,
+} from '#lib/status/summaries/critical.ts';
 import type { Headline } from '#lib/status/summaries/headline.ts';
 
 import { useCritical } from './use-critical.ts';
@@ -82,7 +88,7 @@ export const SubjectLead = ({
   const title = criticalTitle(mark, critical);
   return (
     <Lead
-      glyph={title === null ? glyphOfMark(mark) : 'critical'}
+      glyph={title === null ? glyphOfMark(mark) : criticalMark(critical)}
       headline={title === null ? headline : translate(title)}
       className={className}
     >

@@ -4,7 +4,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import type { CriticalDto } from '#lib/status/critical-schema.ts';
-import { NOTHING_CRITICAL } from '#lib/status/summaries/critical.ts';
+import { UNREAD_CRITICAL } from '#lib/status/summaries/critical.ts';
 import { address } from '#lib/view/api.ts';
 
 /** The values in summaries change without events, and so may probes. */
@@ -23,5 +23,5 @@ export const useCritical = (about: About = {}): CriticalDto | undefined => {
   const { text: at } = useInstant();
   const news = useSnapshot().events.find(({ kind }) => kind.startsWith('alert.'))?.id;
   const { data, error } = useRead(address('/api/critical', about), REFRESH_MS, news);
-  return data ?? (first?.at === at ? first.read : error && NOTHING_CRITICAL);
+  return data ?? (first?.at === at ? first.read : error && UNREAD_CRITICAL);
 };

@@ -26,7 +26,6 @@ import { ImportDialog } from './import-dialog.tsx';
 import { groupTitle } from './label-text.ts';
 import { RuleRow, Select, stateOf } from './rule-row.tsx';
 import type { Listed } from './rule-row.tsx';
-import { RulesNav } from './rules-nav.tsx';
 import { BULK_ACTIONS, useBulk } from './use-bulk.ts';
 import type { Bulk } from './use-bulk.ts';
 import { useSentence } from './use-sentence.ts';
@@ -169,7 +168,6 @@ export const RuleList = () => {
   });
   return (
     <>
-      <RulesNav />
       <div className="flex flex-wrap items-start gap-3">
         <h1 className="verdict flex-1">
           {data === undefined

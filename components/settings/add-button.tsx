@@ -15,7 +15,7 @@ export const AddButton = () => {
   if (useIsReadOnly()) return null;
   return (
     <>
-      <Button className="ghost" onClick={() => setOpen(true)}>
+      <Button onClick={() => setOpen(true)}>
         <Plus size={14} strokeWidth={1.5} aria-hidden="true" />
         {t('ui.watch.add-short')}
       </Button>

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 
+import { ManualLinks } from '#components/help/manual-links.tsx';
 import { ForEditors } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
@@ -91,7 +92,11 @@ export const Replicas = () => {
       {replicas?.length === 1 && <p className="mt-2 text-ink-2">{t('replicas.single')}</p>}
       <Overlay open={isAdding} shape="drawer" title={t('replicas.add')} onClose={() => setAdding(false)}>
         <div className="grid gap-3">
-          {replicas?.length === 0 && <p>{t('replicas.add.first')}</p>}
+          {replicas?.length === 0 && (
+            <p>
+              <ManualLinks text={t('replicas.add.first')} />
+            </p>
+          )}
           <p>{t('replicas.add.how')}</p>
           <pre className="well whitespace-pre-wrap">{COMMAND}</pre>
           <CopyButton text={COMMAND} className="ml-auto" />

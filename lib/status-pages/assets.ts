@@ -3,7 +3,7 @@ import { markup } from './markup.ts';
 /** The style and the script of a status page. They are part of it, so a visit takes one request. */
 
 const DARK = markup`color-scheme: dark; --ground: #0b1220; --ink: #e9eef6; --note: #8a97a9; --line: #2a364a;
-  --ok: #94edd7; --day: #94edd7; --warn: #f0c81a; --dip: #f0c81a; --down: #ff8473; --planned: #ae8efb`;
+  --ok: #56b1f2; --day: #56b1f2; --warn: #f0c81a; --dip: #f0c81a; --down: #ff8473; --planned: #ae8efb`;
 
 export const STYLE = markup`<style>
 :root { color-scheme: light; --ground: #fff; --ink: #0b1220; --note: #565f6d; --line: #cdd3db;

@@ -1,5 +1,5 @@
 import { currentTitles, textDto } from '#lib/http/dto.ts';
-import { promptOr } from '#lib/http/prompt.ts';
+import { promptOr, within } from '#lib/http/prompt.ts';
 import { readOpenIncidents } from '#lib/incidents/api/incidents.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
@@ -12,7 +12,7 @@ import type { CriticalQuery } from '#lib/status/critical.ts';
 import { readClusters } from '#lib/status/read.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
 import { kindsOf, worstFirst } from '#lib/status/summaries/clusters.ts';
-import { isCritical, NOTHING_CRITICAL, withCritical } from '#lib/status/summaries/critical.ts';
+import { isCritical, UNREAD_CRITICAL, withCritical } from '#lib/status/summaries/critical.ts';
 import type { Headline } from '#lib/status/summaries/headline.ts';
 import { overviewHeadline } from '#lib/status/summaries/overview.ts';
 
@@ -41,9 +41,16 @@ export const headlineDto = (
 export const incidentsFor = (options: EmbedOptions): Promise<readonly IncidentDto[]> =>
   promptOr(readOpenIncidents(options), []);
 
-/** The critical alerts and failing probes of a panel's subject; none if they can't be read in time. */
+/** Long enough that a busy moment doesn't put the headline in doubt. */
+const CRITICAL_MS = 3000;
+
+/** The critical alerts and failing probes of a panel's subject. */
 export const criticalFor = ({ at }: EmbedOptions, about: CriticalQuery = {}): Promise<CriticalDto> =>
-  promptOr(readCritical({ ...about, at }), NOTHING_CRITICAL);
+  within(
+    CRITICAL_MS,
+    readCritical({ ...about, at }).catch(() => UNREAD_CRITICAL),
+    () => UNREAD_CRITICAL,
+  );
 
 /** Services, their calls and hosts, the worst first. */
 export const servicesFor = ({ at }: EmbedOptions, limit: number): Promise<InfrastructureDto> =>

@@ -27,7 +27,7 @@ const PALETTES = {
     maintenance: '#1e1470',
     strong: '#1c2b4a',
     faint: '#8292aa',
-    series: ['#1511b8', '#28a168', '#9355db', '#878ca0', '#1e0e41', '#982b54'],
+    series: ['#2447d6', '#12946f', '#d45fb0', '#b36a00', '#232a36', '#7f93a8'],
   },
   dark: {
     ground: '#0b1220',
@@ -35,14 +35,14 @@ const PALETTES = {
     note: '#8a97a9',
     line: '#1b2536',
     edge: '#2a364a',
-    ok: '#94edd7',
+    ok: '#56b1f2',
     suspect: '#f0c81a',
     down: '#d32918',
     unknown: '#56646f',
     maintenance: '#ae8efb',
     strong: '#d7e0ee',
     faint: '#61728c',
-    series: ['#6f88fe', '#4cc87d', '#e1b0e5', '#ecedee', '#714cc9', '#cc5081'],
+    series: ['#6f88fe', '#4cc8a0', '#d9549b', '#e8993a', '#ecedee', '#6b7a89'],
   },
 } as const;
 

@@ -8,6 +8,9 @@ const PAST = `at=${instantOf(15)}`;
 const PATHS = [
   '/',
   `/?${PAST}`,
+  '/topology',
+  '/clusters',
+  '/clusters/kv?tab=replication',
   '/topology?cluster=kv&node=kv-1',
   '/topology?cluster=kv&view=matrix',
   '/topology?cluster=kv&view=table',

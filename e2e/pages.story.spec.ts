@@ -22,7 +22,7 @@ test('theme and language survive a reload, and keyboard shortcuts open every pag
   for (const [key, path] of [
     ['t', '/topology'],
     ['n', '/nodes'],
-    ['c', '/clusters/kv'],
+    ['c', '/clusters'],
     ['a', '/alerts'],
     ['i', '/incidents'],
     ['e', '/explore'],

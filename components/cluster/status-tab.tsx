@@ -23,6 +23,17 @@ import { sidesOf } from '#lib/view/topology/sides.ts';
 import { KeyFacts } from './key-facts.tsx';
 import { MemberTable } from './member-table.tsx';
 
+/** Other events would repeat the verdict. */
+const CHANGES = [
+  'leader.elected',
+  'leader.lost',
+  'node.down',
+  'node.up',
+  'node.restarted',
+  'deploy',
+  'annotation',
+] as const;
+
 /** The first screen of a cluster: its map, its key facts and its members. A selection takes the place of the facts. */
 export const StatusTab = ({
   cluster,
@@ -106,7 +117,7 @@ export const StatusTab = ({
         <div className={`@container ${card ? '' : 'lg:col-span-2'}`}>
           {table}
           <SectionHead title={t('ui.what-changed')} className="mt-6" />
-          <EventList cluster={cluster.id} limit={3} />
+          <EventList cluster={cluster.id} limit={4} only={CHANGES} />
         </div>
       </div>
     </>

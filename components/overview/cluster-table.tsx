@@ -1,32 +1,33 @@
 import { useState } from 'react';
 
-import { useCritical } from '#components/alerts/use-critical.ts';
-import { Sentences } from '#components/summary/sentences.tsx';
-import { shownCount } from '#lib/model/clusters/shown.ts';
-import type { Log } from '#components/charts/use-event-log.ts';
-import { Button } from '#components/marks/button.tsx';
-import { Name, ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { AlertCount, CriticalMark } from '#components/alerts/marks.tsx';
+import { useCritical } from '#components/alerts/use-critical.ts';
+import type { Log } from '#components/charts/use-event-log.ts';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
+import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { NoLeader } from '#components/marks/no-leader.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
-import { PhiSpark } from '#components/marks/spark.tsx';
+import { Name, ShortName, useShortNames } from '#components/marks/short-name.tsx';
+import { LevelMark, StateCount } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { LevelMark, StateCount } from '#components/marks/state.tsx';
-import { clusterHref, nodeHref, topologyHref } from '#components/shell/hrefs.ts';
+import { clusterHref, nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 import { useSample } from '#components/shell/use-sample.ts';
 import { useTimes } from '#components/shell/use-times.ts';
+import { Sentences } from '#components/summary/sentences.tsx';
+import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
+import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { hasNews } from '#lib/status/summaries/clusters.ts';
 import { isCritical } from '#lib/status/summaries/critical.ts';
 import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
-import { phiText } from '#lib/view/format/number.ts';
+import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
 import { SHOWN_STATES } from './counts.tsx';
 import { LevelHistory, useLevelLog } from './level-history.tsx';
@@ -42,10 +43,6 @@ interface RowProps {
   /** It is healthy, but something of it is critical. */
   readonly isMarked: boolean;
 }
-
-/** The page with the cluster's leader, or with its nodes if it needs no leader. */
-const pageOf = ({ id, leader }: ClusterRowDto): string =>
-  leader === null ? topologyHref(id) : clusterHref(id);
 
 /** Beside its term and tenure. */
 const LEADER_CHARS = 18;
@@ -102,13 +99,12 @@ const Suspicion = ({
 }: {
   cluster: ClusterRowDto;
 }) => {
-  const t = useTranslations();
-  if (mostSuspect === null || nodes.suspect === 0 || nodes.down > 0) return null;
+  const node = useSnapshot().nodes.get(mostSuspect?.node ?? '');
+  if (node === undefined || nodes.suspect === 0 || nodes.down > 0) return null;
   return (
     <span className="float-right ml-4 flex items-center gap-2">
-      <Name kind="node" id={mostSuspect.node} />
-      <PhiSpark values={mostSuspect.spark} downLimit={mostSuspect.downLimit} label={t('ui.most-suspect')} />
-      <b className="text-suspect-ink">φ {phiText(mostSuspect.phi)}</b> / {phiText(mostSuspect.downLimit)}
+      <Name kind="node" id={node.id} />
+      <SuspicionBar suspicion={suspicionOf(node)} />
     </span>
   );
 };
@@ -136,7 +132,7 @@ const Row = ({ cluster, log, isFirst, isMarked, hasConsensus }: RowProps & { has
       <tr className={hasWhy ? 'has-why' : ''} data-cluster={cluster.id}>
         <td>{isMarked ? <CriticalMark /> : <LevelMark level={verdict.level} />}</td>
         <td className="wrap py-1">
-          <Link href={pageOf(cluster)} className="mr-1 font-head">
+          <Link href={clusterHref(cluster.id)} className="mr-1 font-head">
             <Name kind="cluster" id={cluster.id} />
           </Link>{' '}
           <System cluster={cluster} />
@@ -206,7 +202,7 @@ const Phone = ({ cluster, log, isFirst, isMarked }: RowProps) => {
     <li className="relative grid grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 gap-y-1 border-t border-line py-2.5">
       {isMarked ? <CriticalMark /> : <LevelMark level={verdict.level} />}
       <span>
-        <Link href={pageOf(cluster)} className="font-head after:absolute after:inset-0">
+        <Link href={clusterHref(cluster.id)} className="font-head after:absolute after:inset-0">
           <Name kind="cluster" id={cluster.id} />
         </Link>{' '}
         <System cluster={cluster} />

@@ -232,21 +232,24 @@ export const EventList = ({
   cluster = null,
   limit,
   hasHousekeeping = true,
+  only,
 }: {
   node?: string | null;
   cluster?: string | null;
   limit: number;
   hasHousekeeping?: boolean;
+  /** Lists only these kinds, and doesn't combine them into incidents. */
+  only?: readonly EventDto['kind'][];
 }) => {
   const t = useTranslations();
   const lang = useLang();
   const incidents = useIncidents();
-  const incidentOf = useIncidentOf(incidents);
+  const incidentOf = useIncidentOf(only === undefined ? incidents : undefined);
   const { events: live, beginnings, nodes } = useSnapshot();
   const { text: to, isPast } = useInstant();
-  const kinds = NOTABLE.filter((kind) => hasHousekeeping || !HOUSEKEEPING.has(kind));
+  const kinds = only ?? NOTABLE.filter((kind) => hasHousekeeping || !HOUSEKEEPING.has(kind));
   const { data, error, mutate } = useJson(
-    address('/api/events', { limit: 200, lang, kind: node === null ? kinds : null, to, node, cluster }),
+    address('/api/events', { limit: 200, lang, kind: node === null ? [...kinds] : null, to, node, cluster }),
     { revalidateOnFocus: false, revalidateIfStale: !isPast, keepPreviousData: true },
   );
   // The stream only contains events after its start, so reload those between the first request and that start.

@@ -1,19 +1,20 @@
 'use client';
 
 import dynamic from 'next/dynamic';
+
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
-import { ManualLinks } from '#components/help/manual-links.tsx';
 import { useCritical } from '#components/alerts/use-critical.ts';
-import { SectionHead } from '#components/marks/section-head.tsx';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { ManualLinks } from '#components/help/manual-links.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
+import { SectionHead } from '#components/marks/section-head.tsx';
 import { InfrastructureSection, useWorst } from '#components/services/overview-section.tsx';
 import type { FirstServices } from '#components/services/overview-section.tsx';
 import { AddButton } from '#components/settings/add-button.tsx';
 import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
-import { topologyHref } from '#components/shell/hrefs.ts';
+import { clusterHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -53,7 +54,7 @@ const Topology = ({ cluster: { id, title = id } }: { cluster: ClusterRowDto }) =
   return (
     <section className="min-w-0" data-testid="worst-topology">
       <SectionHead title={title}>
-        <Link href={topologyHref(id)} className="quiet ml-auto text-12 whitespace-nowrap">
+        <Link href={clusterHref(id)} className="quiet ml-auto text-12 whitespace-nowrap">
           {t('ui.open-map')}
         </Link>
       </SectionHead>

@@ -5,7 +5,6 @@ export const nodeHref = (id: string): string => `/nodes/${encodeURIComponent(id)
 export const hostHref = (name: string): string => `/hosts/${encodeURIComponent(name)}`;
 export const clusterHref = (id: string): string => `/clusters/${encodeURIComponent(id)}`;
 export const checkHref = (id: string): string => `/checks/${encodeURIComponent(id)}`;
-export const topologyHref = (cluster: string): string => `/topology?cluster=${encodeURIComponent(cluster)}`;
 export const incidentHref = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 export const ruleHref = (id: string): string => `/rules/${encodeURIComponent(id)}`;
 export const OBJECTIVES_HREF = '/rules/objectives';

@@ -1,4 +1,4 @@
-// Takes the pictures of the manual from the sample cluster, in about four minutes. Run it on an idle machine.
+// Takes the pictures of the manual from the sample cluster, in about five minutes. Run it on an idle machine.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -9,6 +9,7 @@ import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { openPage } from '../e2e/open-page.ts';
+import { record } from './screenshots/recording.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../docs/screenshots');
 /** The length of each calm period and of each fault in the history. */
@@ -53,8 +54,20 @@ const inject = async (...faults: object[]): Promise<void> => {
 await eventually('the sample runs', () => product.get('/api/clusters/kv'));
 await sleep(2 * PERIOD_MS); // the detector learns only from a calm cluster
 const [frozen = ''] = await calm();
-await inject({ kind: 'stop', node: frozen });
-await shoot('node-light', `/nodes/${frozen}`);
+const recorded = await browser.newPage({ viewport: { width: 1200, height: 720 } });
+await openPage(recorded, `${product.url}/clusters/kv?range=1m`);
+await record(recorded, path.join(FOLDER, 'failover.gif'), async () => {
+  await sleep(DRAWN_MS);
+  await shoot('node-light', `/nodes/${frozen}`, async () => {
+    await product.change('POST /api/demo/faults', { kind: 'stop', node: frozen });
+    await page.locator('[data-suspicion=suspect]').waitFor();
+  });
+  await recorded.locator('[data-suspicion=down]').waitFor();
+  await sleep(2 * DRAWN_MS);
+});
+await recorded.close();
+await shoot('map-light', '/topology');
+await sleep(PERIOD_MS); // until its failed requests are stored
 await shoot('trace-light', '/traces?only=failed', () => page.locator('[data-trace] a').first().click());
 
 const members = await calm();
@@ -65,7 +78,7 @@ await inject(
       members.slice(2).map((peer) => ({ kind: 'partition', node, peer, direction: 'both' })),
     ),
 );
-await shoot('topology-dark', '/topology?cluster=kv');
+await shoot('topology-dark', '/clusters/kv');
 await shoot(
   'rule-builder-light',
   `/rules/new?expr=${encodeURIComponent('quorate_member_applied_lag{cluster="kv"} > 20')}`,
@@ -73,7 +86,7 @@ await shoot(
 
 await inject({ kind: 'kill', node: (await calm()).at(-1) });
 await shoot('overview-light', '/');
-await shoot('consensus-light', '/clusters/kv');
+await shoot('cluster-light', '/clusters/kv');
 await shoot(
   'explore-dark',
   `/explore?range=5m&expr=${encodeURIComponent('sum by (node, target, outcome) (rate(service_requests_total[1m]))')}`,

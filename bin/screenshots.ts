@@ -54,7 +54,7 @@ const inject = async (...faults: object[]): Promise<void> => {
 await eventually('the sample runs', () => product.get('/api/clusters/kv'));
 await sleep(2 * PERIOD_MS); // the detector learns only from a calm cluster
 const [frozen = ''] = await calm();
-const recorded = await browser.newPage({ viewport: { width: 1200, height: 720 } });
+const recorded = await browser.newPage({ viewport: { width: 1400, height: 740 } });
 await openPage(recorded, `${product.url}/clusters/kv?range=1m`);
 await record(recorded, path.join(FOLDER, 'failover.gif'), async () => {
   await sleep(DRAWN_MS);
@@ -92,7 +92,4 @@ await shoot(
   `/explore?range=5m&expr=${encodeURIComponent('sum by (node, target, outcome) (rate(service_requests_total[1m]))')}`,
 );
 await shoot('alerts-light', '/alerts');
-await shoot('embed-light', '/alerts', async () => {
-  await page.getByRole('button', { name: 'Embed' }).last().click();
-  await page.getByRole('dialog').getByRole('combobox', { name: 'Range' }).selectOption({ index: 0 });
-});
+await shoot('embed-light', '/alerts', () => page.getByRole('button', { name: 'Embed' }).last().click());

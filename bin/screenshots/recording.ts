@@ -20,7 +20,7 @@ export const record = async (page: Page, file: string, act: () => Promise<void>)
     delay.push(Math.round(performance.now() - startedAt));
   }
   const gif = await sharp(frames, { join: { animated: true } })
-    .gif({ delay, dither: 0, interFrameMaxError: 8 })
+    .gif({ delay, dither: 0, interFrameMaxError: 1 })
     .toBuffer();
   if (gif.length >= MAX_BYTES) throw new Error(`${file} would have ${gif.length} bytes; record less`);
   await writeFile(file, gif);

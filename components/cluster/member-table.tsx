@@ -5,7 +5,7 @@ import { MemberLane } from '#components/consensus/member-lane.tsx';
 import { termKindOf, useAgreements } from '#components/consensus/use-role-history.ts';
 import type { RoleHistory } from '#components/consensus/use-role-history.ts';
 import type { Current } from '#components/maintenance/use-current.ts';
-import { Glyph } from '#components/marks/glyphs.tsx';
+import { Glyph, Marked } from '#components/marks/glyphs.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
@@ -134,11 +134,17 @@ export const MemberTable = ({
         {naturally(cluster.members, ({ node }) => node).map((member) => {
           const { node, lag, isLagging } = member;
           const row = nodes.get(node);
+          const state = shownState(row ?? member);
           const leads = leader?.state === 'one' && leader.node === node;
           return (
             <tr key={node} data-node={node}>
               <td>
-                <StateMark state={shownState(row ?? member)} />
+                {state === 'up' &&
+                cluster.summary.voters.some((voter) => voter.node === node && voter.isCutOff) ? (
+                  <Marked glyph="cut-off" ink="text-down-ink" word={t('map.cut-off')} />
+                ) : (
+                  <StateMark state={state} />
+                )}
               </td>
               <td className="wrap">
                 <Link

@@ -19,7 +19,7 @@ export const HeadButtons = ({
 }) => {
   const t = useTranslations();
   return (
-    <div className="relative flex flex-wrap gap-2 empty:hidden lg:pt-0.5">
+    <div className="relative flex max-lg:min-w-36 flex-wrap gap-2 empty:hidden lg:pt-0.5">
       {useIncidents() === undefined && <Pending />}
       {incident !== undefined && (
         <Link href={incidentHref(incident)} className="btn">

@@ -216,7 +216,7 @@ const Phone = ({ cluster, log, isFirst, isMarked }: RowProps) => {
       {(quorum !== null || leader !== null) && (
         <>
           <span className="text-12 text-ink-2">
-            {quorum !== null && <Tolerance quorum={quorum} isSentence />}
+            {quorum !== null && <Tolerance quorum={quorum} isSentence hasUnit={false} />}
           </span>
           <span className="text-12 text-ink-2">
             {leader === null ? (

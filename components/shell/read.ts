@@ -15,6 +15,8 @@ export const useJson = <Answer>(
   options: SWRConfiguration<Answer, Error> = {},
 ) => useSWR<Answer, Error>(address, getJson, options);
 
+const DEDUPING_MS = 2000;
+
 const refreshed = new Set<string | null>();
 
 /** Each row of a table may read the same address, and SWR would send a request for each one's refresh. */
@@ -40,8 +42,8 @@ export const useRead = <Answer>(address: Address<Answer> | null, refreshMs = 0, 
     {
       keepPreviousData: true,
       refreshInterval: isPast ? 0 : refreshMs,
-      // Data that isn't refreshed is read again whenever it is opened, however soon.
-      ...(refreshMs === 0 ? { dedupingInterval: 0 } : {}),
+      // Within this time, SWR skips a refresh, and doesn't read again what is opened anew.
+      dedupingInterval: refreshMs < DEDUPING_MS ? refreshMs / 2 : DEDUPING_MS,
       revalidateOnFocus: !isPast && refreshMs > 0,
       revalidateOnReconnect: !isPast && refreshMs > 0,
       revalidateIfStale: !isPast,

@@ -12,7 +12,7 @@ const FLEET_REFRESH_MS = 30_000;
  * Reads a whole cluster, and keeps it current. Of a large plain group, pages take the states from the live stream, so its
  * members are read again seldom, and when their number changes.
  * @param row the cluster in the live stream
- * @param healthyMs how often its numbers are read while it is healthy
+ * @param healthyMs how often its numbers are read while it is healthy; otherwise up to four times as often
  */
 export const useCluster = (
   id: string | null,
@@ -24,7 +24,7 @@ export const useCluster = (
   const isHealthy = row?.verdict.level === 'healthy';
   const { data, error } = useRead(
     id === null ? null : address('/api/clusters/{cluster}', { cluster: id }),
-    isStreamed ? FLEET_REFRESH_MS : isHealthy ? healthyMs : REFRESH_MS,
+    isStreamed ? FLEET_REFRESH_MS : isHealthy ? healthyMs : Math.max(REFRESH_MS, healthyMs / 4),
     isStreamed ? size : JSON.stringify([row?.verdict, row?.leader, row?.quorum, row?.summary.nodes]),
   );
   if (!isStreamed || data?.id !== row.id) return { data, error };

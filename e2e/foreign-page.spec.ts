@@ -74,6 +74,8 @@ const SENT: readonly Kind[] = ['image', 'frame', 'form', 'stream'];
 const isHarmless = ({ method, path, status }: ReturnType<Door['seen']>[number]): boolean => {
   // A ping is permitted by the secret in its path, wherever it comes from.
   if (path.startsWith('/api/ping/')) return status === (method === 'OPTIONS' ? 204 : 404);
+  // Status pages are public, and their headers say who may frame them. This one doesn't exist.
+  if (method === 'GET' && path.startsWith('/status/1?by=frame')) return status === 404;
   // Heartbeats can only be pushed, so other methods get 405 before anybody checks the origin.
   if (path.startsWith('/api/heartbeats'))
     return status === (method === 'OPTIONS' ? 204 : method === 'POST' ? 403 : 405);

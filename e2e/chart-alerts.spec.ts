@@ -155,7 +155,7 @@ test('each chart of a member makes a rule in its own unit', async ({ page }) => 
     'that instant is stored',
     async () => Date.parse((await product.get<RulesDto>('/api/rules')).at) > Date.parse(at) + 6000,
   );
-  await openPage(page, `${member}?at=${at}`);
+  await openPage(page, `${member}&at=${at}`);
   await expect(sections).toHaveCount(hrefs.length);
   const charts: Chart[] = [];
   for (const [i, section] of (await sections.all()).entries()) {

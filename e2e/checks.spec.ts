@@ -132,7 +132,7 @@ test('of two URLs of one nginx, the one that fails half the time sends one messa
     expect(periods[0]?.share).toBeLessThan(1);
   }
   await page.goto(product.url + (await createSnippet(product.url, 'cluster', `cluster=${job}`)));
-  await expect(page.locator('.panel-value')).toHaveText(/^Uptime\s*[\d.]+%$/);
+  await expect(page.locator('.panel-value')).toHaveText(/^Availability\s*[\d.]+%$/);
   expect((await product.get<NodeDto>(`/api/nodes/127.0.0.1:${port}`)).flags).toEqual([]);
   expect(ofNodes()).toHaveLength(1);
 });

@@ -126,13 +126,18 @@ export const KeyFacts = ({
       {suspect === undefined ? (
         <Uptime of={{ cluster: id }} changed={verdict.level} isBrief />
       ) : (
-        <Fact label={t('ui.most-suspect')} className="flex flex-wrap items-center gap-x-2">
+        <Fact label={t('cluster.suspect')} className="flex flex-wrap items-center gap-x-2">
           <Link href={nodeHref(suspect.id)} className={`${VALUE} normal-nums`}>
             <Name kind="node" id={suspect.name} />
           </Link>
           <span className="text-12 text-suspect-ink">
             {translate(suspicionOf(suspect, Date.parse(cluster.at)).text)}
           </span>
+          {suspect.silenceLimits && !suspect.flags.includes('withheld') && (
+            <span className="note w-full">
+              {t('cluster.down-after', { silentMs: suspect.silenceLimits.downMs })}
+            </span>
+          )}
         </Fact>
       )}
     </dl>

@@ -161,7 +161,7 @@ notify:
           page,
           url + pattern.replace(/\[+\.*(\w+)\]+/, (_all, name: string) => examples[name] ?? name),
         );
-        await expect(page.getByTestId('snapshot-age')).toContainText(' ago');
+        await expect(page.getByRole('banner').getByTestId('snapshot-age')).toContainText(' ago');
         await saveScreenshot(page, `sub-path${pattern.replaceAll(/\W+/g, '-')}`);
         expect.soft(await wrongLinks(page), pattern).toEqual([]);
       }

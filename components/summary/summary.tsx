@@ -23,6 +23,7 @@ export const SummaryLines = ({ summary }: { summary: SummaryDto }) => {
     { label: t('incidents.cause'), texts: causeAfterTitle(summary) },
     { label: t('summary.next'), texts: next === null ? [] : [next] },
   ].filter(({ texts }) => texts.length > 0);
+  if (lines.length === 0) return null;
   return (
     <>
       <dl className="grid gap-y-0.5" data-testid="summary">

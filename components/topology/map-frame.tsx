@@ -1,3 +1,4 @@
+import { textWidth } from '#components/charts/text-width.ts';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -82,11 +83,13 @@ export const MapFrame = ({
       />
       {caption !== null && (
         <div
-          className="absolute flex flex-wrap gap-x-2 overflow-clip [overflow-clip-margin:4px] gap-y-2"
+          className="absolute flex gap-x-2"
           style={styleOf(frame.caption)}
           title={[caption.title, caption.note].join('\n').trim()}
         >
-          <p className={`flex max-w-full items-center gap-1.5 text-12 font-head ${side?.ink ?? ''}`}>
+          <p
+            className={`flex max-w-full flex-none items-center gap-1.5 text-12 font-head ${side?.ink ?? ''}`}
+          >
             {side !== undefined && <Glyph name={side.glyph} />}
             {onPlace === undefined || place === undefined ? (
               <span className="truncate" data-name={caption.title}>
@@ -104,13 +107,14 @@ export const MapFrame = ({
               </button>
             )}
           </p>
-          {caption.note !== undefined && (
-            <p
-              className={`truncate text-11 ${caption.isWarning === true ? 'text-suspect-ink' : 'text-ink-3'}`}
-            >
-              {caption.note}
-            </p>
-          )}
+          {caption.note !== undefined &&
+            textWidth(`${caption.title} ${caption.note}`, 12) <= frame.caption.width && (
+              <p
+                className={`truncate text-11 ${caption.isWarning === true ? 'text-suspect-ink' : 'text-ink-3'}`}
+              >
+                {caption.note}
+              </p>
+            )}
         </div>
       )}
       {children}

@@ -49,10 +49,19 @@ const proberOf: typeof createPlannedProber = (target, options) => {
     },
     probe: (fresh, done) =>
       prober.probe(fresh, (answer) => {
-        const { sentAt, at, outcome, status, error } = answer;
+        const { sentAt, at, outcome, status, error, accepted } = answer;
         const body = textOf(endpoint === 'liveness' ? (system?.liveness ?? '') : endpoint, answer);
         if (!isClosed)
-          post({ request: requestOf(target), sentAt, afterMs: at - sentAt, outcome, status, error, body });
+          post({
+            request: requestOf(target),
+            sentAt,
+            afterMs: at - sentAt,
+            outcome,
+            status,
+            error,
+            accepted,
+            body,
+          });
         done(answer);
       }),
   };

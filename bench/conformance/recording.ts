@@ -9,7 +9,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Write } from '../real/write-judge.ts';
 
 /** What a member responded to one request. */
-export interface Response extends Pick<ProbeAnswer, 'outcome' | 'status' | 'error'> {
+export interface Response extends Pick<ProbeAnswer, 'outcome' | 'status' | 'error' | 'accepted'> {
   /** See `requestOf`. */
   readonly request: string;
   readonly sentAt: Ms;

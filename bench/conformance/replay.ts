@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 
 import { startReplay } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
+import type { Summary } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
@@ -32,8 +34,12 @@ const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined 
   );
 };
 
+export interface Replayed extends Verdict {
+  readonly summary: Summary;
+}
+
 /** Shows today's Quorate the responses of a recording, on a simulated clock. @returns its verdicts */
-export const replay = ({ config, responses, resets, endMs }: Recording): Verdict[] => {
+export const replay = ({ config, responses, resets, endMs }: Recording): Replayed[] => {
   // Seeds would be asked over the real network.
   assert.doesNotMatch(JSON.stringify(config), /"seeds"/);
   const byRequest = Map.groupBy(responses, ({ request }) => request);
@@ -42,10 +48,10 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Verdict
     target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'
       ? responses.filter(({ request }) => request.endsWith(` ${target.request}`))
       : (byRequest.get(requestOf(target)) ?? []);
-  const respond = (target: ProbeTarget, tMs: Ms): Reply | null => {
+  const respond = (target: ProbeTarget, tMs: Ms): Reply => {
     const found = nearest(recordedFor(target), tMs);
     if (found === undefined) return ABSENT;
-    return found.outcome === 'timeout' ? null : { ...found, error: found.error ?? '' };
+    return { ...found, error: found.error ?? '', ...(found.outcome === 'timeout' && { afterMs: Infinity }) };
   };
   const serve = (target: ClientTarget, tMs: Ms): ClientResult => {
     const results = byRequest.get(requestOf(target))?.filter(({ body }) => body !== null);
@@ -61,7 +67,7 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Verdict
     () => undefined,
     { fromMs },
   );
-  const verdicts: Verdict[] = [];
+  const verdicts: Replayed[] = [];
   try {
     while (tMs() < endMs) {
       step();
@@ -70,7 +76,17 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Verdict
       if (status === undefined) continue;
       const { level, sentence, findings = [], quorum } = status;
       const margin = quorum?.margin.pessimistic ?? null;
-      verdicts.push({ at: tMs(), level, sentence: renderText(sentence, 'en'), why: '', findings, margin });
+      const { clusters, nodes } = watch.state.projection();
+      const summary = clusterSummary(clusters.get(status.id) ?? status, (id) => nodes.get(id));
+      verdicts.push({
+        at: tMs(),
+        level,
+        sentence: renderText(sentence, 'en'),
+        why: '',
+        findings,
+        margin,
+        summary,
+      });
     }
   } finally {
     stop();

@@ -61,7 +61,7 @@ export class Monitor {
           at: Date.parse(at),
           level: verdict.level,
           sentence: verdict.sentence.text,
-          why: verdict.why?.text ?? '',
+          why: [...verdict.summary.cause, verdict.summary.next].flatMap((each) => each?.text ?? []).join(' '),
           findings: verdict.findings ?? [],
           margin: quorum?.margin.pessimistic ?? null,
         });

@@ -14,6 +14,8 @@ import { createDepartures } from './view/members/departures.ts';
 import type { Departures } from './view/members/departures.ts';
 import { createIdentity } from './view/members/identity.ts';
 import type { Identity } from './view/members/identity.ts';
+import { createOwnReports } from './view/members/own-reports.ts';
+import type { OwnReports } from './view/members/own-reports.ts';
 import { createConsumerGroups } from './view/partitions/consumer-groups.ts';
 import type { ConsumerGroups } from './view/partitions/consumer-groups.ts';
 import { createUncounted } from './view/quorum/obstacles.ts';
@@ -33,6 +35,7 @@ export interface GroupMemory {
   readonly gaps: Gaps;
   readonly recovery: Recovery;
   readonly followUncounted: Uncounted;
+  readonly followOwnReports: OwnReports;
 }
 
 export const createMemory = (
@@ -46,6 +49,7 @@ export const createMemory = (
   departures: createDepartures(),
   gaps: createGaps(adapter),
   followUncounted: createUncounted(),
+  followOwnReports: createOwnReports(),
   recovery: createRecovery(
     new Map(
       Object.entries(adapter?.fields ?? {}).flatMap(([name, rules]) =>

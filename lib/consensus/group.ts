@@ -35,6 +35,7 @@ import { POLICIES } from './view/leader/leadership-policy.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
 import { withDropped } from './view/members/dropped.ts';
+import { withWords } from './view/members/own-reports.ts';
 import { createNeeds } from './view/needs.ts';
 import { createNovelty } from './view/novelty.ts';
 import type { Novelty } from './view/novelty.ts';
@@ -368,7 +369,8 @@ export const createGroup = (
       snapshot = withoutMembers(seen, uncounted);
       for (const { node } of plan.members)
         if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);
-      const shown = shownCluster(snapshot);
+      const ownReports = memory.followOwnReports(ids, seen, view.known);
+      const shown = withWords(shownCluster(snapshot), ownReports);
       const { status: cluster = shown, events = [] } =
         identity?.follow(shown, { ...snapshot.evidence, writable: clients.writable }, liveness, mono) ?? {};
       const unread = unreadableIn(cluster, liveness);
@@ -387,6 +389,8 @@ export const createGroup = (
         hasWriteCheck: plan.writeCheck !== undefined,
         standby,
         uncounted,
+        ownReports,
+        commands: adapter.commands,
         refusedLogins: logins.errors(),
         maintenanceAlarms: adapter.maintenanceAlarms,
         isProbedAtClientPort: adapter.isProbedAtClientPort,

@@ -89,6 +89,12 @@ export const FindingSchema = z.object({
   place: z.string().optional(),
   dependency: z.string().optional(),
   isPlanned: z.literal(true).optional(),
+  extendedAt: z.number().optional(),
+  isEarlier: z.literal(true).optional(),
+  command: z.string().optional(),
+  state: z
+    .object({ meaning: z.string(), remedy: z.string().optional(), remedyStops: z.literal(true).optional() })
+    .optional(),
 });
 
 export const ClusterStatusSchema = z.object({
@@ -126,6 +132,8 @@ export const ClusterStatusSchema = z.object({
       membership: z.enum(MEMBERSHIPS),
       role: z.enum(ROLES),
       nativeRole: z.string().nullable(),
+      /** Its unusual states and its last error, as it writes them. Absent: it has none. */
+      words: z.array(z.string()).optional(),
       term: TermSchema.nullable(),
       leader: z.string().nullable(),
       agrees: z.boolean().nullable(),

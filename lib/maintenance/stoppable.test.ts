@@ -78,7 +78,7 @@ test('members that hold up requests aren’t stopped if the cluster needs them',
   const { steps, why, answer } = adviceFor({ slow: ['n2', 'n3'] });
   assert.match(why, /^n2, n3 are slow to apply.*flow control/);
   assert.equal(answer, 'no');
-  assert.match(steps[0] ?? '', /SHOW PROCESSLIST on n2, n3.*Keep them running/);
+  assert.match(steps[0] ?? '', /^Next: run SHOW PROCESSLIST on n2, n3/);
 });
 
 test('one such member may stop, unless another one is in maintenance', () => {
@@ -106,7 +106,8 @@ test('members whose processes have ended are restarted, even without a quorum', 
 test('no kind of finding advises a stop that wasn’t allowed', () => {
   for (const [kind, { effect, withoutStop }] of Object.entries(KINDS)) {
     const stops = (stoppable: string[], moreSubjects = 0) => {
-      const finding = { kind, effect, subjects: ['n1', 'n2'], moreSubjects };
+      const state = { meaning: 'state.unusual', remedy: 'next.restart', remedyStops: true } as const;
+      const finding = { kind, effect, subjects: ['n1', 'n2'], moreSubjects, state };
       const step = nextStepFor(finding, { name: 'kv', system: 'etcd', stoppable });
       return step !== null && STOPS.test(renderText(step, 'en').replace('stop writes', ''));
     };

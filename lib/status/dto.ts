@@ -147,7 +147,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
       ...(status.findings === undefined
         ? {}
         : {
-            findings: status.findings.map((each) => ({
+            findings: status.findings.map(({ extendedAt: _extendedAt, state: _state, ...each }) => ({
               ...each,
               subjects: [...each.subjects],
               since: iso(each.since),
@@ -268,6 +268,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         membership: member.membership,
         role: member.role,
         nativeRole: member.nativeRole,
+        ...(member.words && { words: member.words.map(visible) }),
         term: member.term,
         leader: member.leader,
         agrees: member.agrees,

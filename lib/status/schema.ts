@@ -137,7 +137,9 @@ export const ClusterRowSchema = z.object({
       })
       .nullable(),
     /** What the verdict follows from, the deciding one first. Absent for times that an earlier release recorded. */
-    findings: z.array(FindingSchema.extend({ since: instant })).optional(),
+    findings: z
+      .array(FindingSchema.omit({ extendedAt: true, state: true }).extend({ since: instant }))
+      .optional(),
   }),
   leader: z
     .object({
@@ -272,6 +274,8 @@ export const ClusterSchema = ClusterRowSchema.extend({
       membership: z.enum(MEMBERSHIPS),
       role: z.enum(ROLES),
       nativeRole: z.string().nullable(),
+      /** Its unusual states and its last error, as it writes them. Absent: it has none. */
+      words: z.array(z.string()).optional(),
       term: TermSchema.nullable(),
       leader: z.string().nullable(),
       agrees: z.boolean().nullable(),

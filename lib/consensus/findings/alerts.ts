@@ -117,7 +117,7 @@ export const MEMBER_NOT_SERVING: FindingAlert = {
   forMs: 15_000,
   severity: 'warning',
   summary: 'A member of {{ $labels.cluster }} is up, but serves no clients.',
-  description: 'Check its disk, its connection limit and its firewall.',
+  description: 'Clients that use this member fail or wait.',
 };
 
 export const WRITES_SLOW: FindingAlert = {
@@ -127,7 +127,7 @@ export const WRITES_SLOW: FindingAlert = {
   keepFiringForMs: 30_000,
   severity: 'warning',
   summary: 'Writes to {{ $labels.cluster }} are slow.',
-  description: 'Check the disks of its members, and the network between them.',
+  description: 'Clients with short timeouts may fail.',
 };
 
 /** For faults that need no alert of their own: the message has the cause and the next step. */

@@ -4,10 +4,11 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Clients } from '../readings/adapter.ts';
+import type { Adapter, Clients } from '../readings/adapter.ts';
 import type { ClientEvidence } from '../view/clients/client-checks.ts';
 import type { Gap } from '../view/gaps.ts';
 import type { NodeLiveness } from '../view/liveness.ts';
+import type { OwnReport } from '../view/members/own-reports.ts';
 import type { MemberObstacle } from '../view/quorum/obstacles.ts';
 import type { Unreadable } from '../view/readability.ts';
 import type { Standby } from '../view/standby.ts';
@@ -43,11 +44,13 @@ export interface Facts {
   readonly standby?: Standby | null;
   /** The members that respond, but that the margin leaves out. */
   readonly uncounted?: ReadonlyMap<NodeId, MemberObstacle>;
+  readonly ownReports?: readonly OwnReport[];
   /** The error of each member that doesn't accept our credentials. */
   readonly refusedLogins?: ReadonlyMap<NodeId, string>;
   readonly gaps?: readonly Gap[];
   /** See `Adapter`. */
   readonly maintenanceAlarms?: RegExp | undefined;
+  readonly commands?: Adapter['commands'] | undefined;
   readonly isProbedAtClientPort?: boolean | undefined;
   /** Since the last verdict. */
   readonly hasUncleanElection?: boolean;

@@ -1,10 +1,13 @@
+import { message } from '#lib/messages/message.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
 import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
-import type { Effect, ShownFinding } from '#lib/model/clusters/finding.ts';
+import type { Effect, ShownFinding, StateMessages } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import type { Topic } from '../readings/adapter.ts';
 import type { Wording } from '../verdict/wording.ts';
 import type { FindingAlert } from './alerts.ts';
 import type { Facts } from './facts.ts';
@@ -17,6 +20,7 @@ export interface Evidence {
   readonly reason?: RefusalReason;
   readonly domain?: SilentDomain;
   readonly dependency?: string;
+  readonly state?: StateMessages;
   /** Wall clock. Absent: when it was first found. */
   readonly since?: Ms;
   /** In this case, it explains the verdict better than the causes that usually come before it. */
@@ -40,6 +44,9 @@ export interface StepParams {
   readonly count: number;
   readonly reason: string;
   readonly dependency: string;
+  /** Empty: the system has none for the topic of this kind. */
+  readonly command: string;
+  readonly state?: StateMessages | undefined;
 }
 
 /** Why a kind with an effect has no alert, or no next step. */
@@ -55,6 +62,11 @@ interface Declared {
   readonly find: (facts: Facts) => readonly Evidence[] | Evidence | boolean | null;
   /** The rules that report it. Those that are only named are about single nodes or systems, and read other series. */
   readonly alerts?: readonly (FindingAlert | string)[] | Exemption;
+  /** Its cause isn't known, so its next step asks for the system's command on this topic. */
+  readonly topic?: Topic;
+  /** For each sentence of `why`, what an incident says in its place once it is over. */
+  readonly past?: Readonly<Partial<Record<MessageCode, MessageCode>>>;
+  /** It names a disk, the network or any other cause only if `find` has seen a fact about that. Otherwise, use `unexplained`. */
   readonly next?: ((params: StepParams) => Text) | Exemption;
   /** Required if `next` stops, restarts or erases its subjects: the step for while the cluster may need them. */
   readonly withoutStop?: (params: StepParams) => Text;
@@ -73,6 +85,8 @@ export interface Impact extends Declared {
   readonly why?: (facts: Facts, evidence: NamedEvidence) => Text | null;
   /** Whether its sentence says why, so that its next step is the best one. */
   readonly namesCause?: (finding: Pick<ShownFinding, 'reason'>) => boolean;
+  /** Whether it comes about although enough members are left, so that older failures of some don't explain it. */
+  readonly needsNewCause?: (finding: Pick<ShownFinding, 'reason'>) => boolean;
   /** What an incident says of it once it is over. Absent: nothing but how long writes failed. */
   readonly recall?: (name: string) => Text;
   /** How long it must stop writes before `WritesFailing` fires. Absent: longer than an election. */
@@ -86,7 +100,7 @@ export interface Cause extends Declared {
   /** A diagnosis may tell what is behind it. */
   readonly isSymptom?: true;
   /** For direct evidence, which outranks all other causes: its sentence about any of its subjects. */
-  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count'>) => Text;
+  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count' | 'state'>) => Text;
   /** A restart doesn't cure it, so it stays the cause while the member is down. */
   readonly outlastsRestart?: true;
 }
@@ -107,6 +121,25 @@ export const directCause = (
   kind: Omit<Cause, 'role' | 'effect' | 'why' | 'isSymptom'> & Required<Pick<Cause, 'tell'>>,
 ): Cause => cause({ ...kind, effect: 'weakens', why: (_facts, evidence) => kind.tell(evidence) });
 export const doubt = (kind: Omit<Doubt, 'role'>): Doubt => ({ role: 'doubt', ...kind });
+
+/** The parameters of a sentence about a finding that may have no subjects. */
+export const naming = ({
+  nodes,
+  count,
+}: Pick<StepParams, 'nodes' | 'count'>): { nodes: string; count: number; named: string } => ({
+  nodes,
+  count,
+  named: count === 0 ? 'no' : 'yes',
+});
+
+/** Says that the cause isn't known, and which command or log would show it. */
+export const findOut = ({ command, ...subjects }: StepParams): Text =>
+  command === ''
+    ? message('next.find-out', naming(subjects))
+    : message('next.find-out.command', { ...naming(subjects), command });
+
+/** The next step of a kind that only says what was seen. */
+export const unexplained = (topic: Topic): Pick<Declared, 'topic' | 'next'> => ({ topic, next: findOut });
 
 /** Evidence about some members; null if there are none. */
 export const about = (members: readonly (NodeId | { readonly node: NodeId })[]): Evidence | null =>

@@ -2,6 +2,8 @@ import type { FindingAlert } from './alerts.ts';
 import type { Facts } from './facts.ts';
 import type { Evidence, Kind } from './kind.ts';
 import { ABSENCES } from './kinds/absences.ts';
+import { BOOTSTRAPS } from './kinds/bootstrap.ts';
+import { COUNTS } from './kinds/counts.ts';
 import { DATA_FAULTS } from './kinds/data.ts';
 import { DEGRADATIONS } from './kinds/degradations.ts';
 import { DOUBTS } from './kinds/doubts.ts';
@@ -14,22 +16,29 @@ import { REPLICATION_FAULTS } from './kinds/replication.ts';
 import { RISKS } from './kinds/risks.ts';
 import { STANDBYS } from './kinds/standbys.ts';
 import { STATED_FAULTS } from './kinds/stated.ts';
+import { STATE_FAULTS, STATE_IMPACTS, STATE_NOTES, STATE_SYMPTOMS } from './kinds/states.ts';
 import { UNKNOWNS } from './kinds/unknowns.ts';
 
 /** Every kind of finding. Among impacts with the same effect, and among causes, the earlier one counts. */
 export const KINDS = {
   ...OUTAGES,
   ...PARTIAL_OUTAGES,
+  ...STATE_IMPACTS,
   ...UNKNOWNS,
   ...DATA_FAULTS,
   ...RISKS,
   ...DEGRADATIONS,
   ...STATED_FAULTS,
+  ...BOOTSTRAPS,
+  ...STATE_FAULTS,
   ...LOCK_FAULTS,
   ...ABSENCES,
+  ...STATE_SYMPTOMS,
   ...MEMBER_FAULTS,
   ...REPLICATION_FAULTS,
   ...NOTES,
+  ...STATE_NOTES,
+  ...COUNTS,
   ...STANDBYS,
   ...DOUBTS,
 };
@@ -40,6 +49,8 @@ export interface Finding extends Evidence {
   readonly kind: FindingKind;
   /** A maintenance explains it. */
   readonly isPlanned?: true;
+  /** The cluster kept working through it. */
+  readonly isEarlier?: true;
 }
 
 export const isKind = (name: string): name is FindingKind => Object.hasOwn(KINDS, name);

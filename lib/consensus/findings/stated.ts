@@ -3,7 +3,7 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { StatedFault } from '#lib/model/clusters/stated-fault.ts';
 
 import type { Facts } from './facts.ts';
-import type { Evidence, StepParams } from './kind.ts';
+import type { Evidence } from './kind.ts';
 
 /** One error that names a fault. */
 interface Statement {
@@ -69,16 +69,6 @@ export const states =
     );
     return wasStated === true && facts.clients?.write?.failure != null ? {} : null;
   };
-
-/** The parameters of a sentence about such a finding. */
-export const naming = ({
-  nodes,
-  count,
-}: Pick<StepParams, 'nodes' | 'count'>): { nodes: string; count: number; named: string } => ({
-  nodes,
-  count,
-  named: count === 0 ? 'no' : 'yes',
-});
 
 /** The members that clients write to, but whose certificate has expired. */
 export const expiredWriters = (facts: Facts): NodeId[] => {

@@ -9,7 +9,11 @@ import type { NodeLookup } from './safe-step.ts';
 
 /** The findings of a verdict that tell why it is so, the best one first. */
 export const causesIn = (verdict: Judged): ShownFinding[] =>
-  findingsIn(verdict).filter((finding) => kindOf(finding)?.role === 'cause');
+  findingsIn(verdict).filter((finding) => kindOf(finding)?.role === 'cause' && finding.isEarlier !== true);
+
+/** Whether the next step of a finding is only how to find its cause. */
+export const isUnexplained = (finding: ShownFinding): boolean =>
+  kindOf(finding)?.topic !== undefined && finding.state?.remedy === undefined;
 
 /** Whether a diagnosis may tell what is behind a finding. */
 export const isSymptom = (finding: ShownFinding): boolean => {
@@ -26,7 +30,9 @@ export const isDirect = (finding: Pick<ShownFinding, 'kind'>): boolean => {
 /** What direct evidence says about one member; null: the finding is no such evidence. */
 export const toldOf = (finding: ShownFinding, name: string): Text | null => {
   const kind = kindOf(finding);
-  return (kind?.role === 'cause' ? kind.tell?.({ nodes: name, count: 1 }) : null) ?? null;
+  return (
+    (kind?.role === 'cause' ? kind.tell?.({ nodes: name, count: 1, state: finding.state }) : null) ?? null
+  );
 };
 
 /** What an incident says of a finding that is over; null: nothing. */
@@ -48,12 +54,29 @@ export const nextStepFor = (
   nodeOf: NodeLookup = () => undefined,
 ): Text | null => {
   const { name, system } = cluster;
-  const { subjects, moreSubjects = 0, reason = '', dependency = '', isPlanned } = finding;
+  const {
+    subjects,
+    moreSubjects = 0,
+    reason = '',
+    dependency = '',
+    command = '',
+    state,
+    isPlanned,
+  } = finding;
   const { next, withoutStop } = kindOf(finding) ?? {};
   if (typeof next !== 'function' || isPlanned === true) return null;
   const names = subjects.map((id) => nodeOf(id)?.name ?? id);
   const nodes = [...names, ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', ');
-  const params = { name, system, nodes, count: subjects.length + moreSubjects, reason, dependency };
+  const params = {
+    name,
+    system,
+    nodes,
+    count: subjects.length + moreSubjects,
+    reason,
+    dependency,
+    command,
+    state,
+  };
   if (withoutStop === undefined) return next(params);
   const otherwise = withoutStop(params);
   // The subjects that weren't stored can't be checked.

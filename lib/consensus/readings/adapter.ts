@@ -63,7 +63,12 @@ export interface Adapter<Own extends string = never> {
   readonly isProbedAtClientPort?: true;
   /** Absent: clients may use any member, at the address that is probed. */
   readonly clients?: Clients;
+  /** Its own read-only commands, for the next step if a cause isn't known. Without one, that step names only the log. */
+  readonly commands?: Readonly<Partial<Record<Topic, string>>>;
 }
+
+/** What a command shows: why requests wait or fail, why a member doesn't replicate, or why there is no leader. */
+export type Topic = 'requests' | 'replication' | 'election';
 
 /** How clients use a system. The requests are in `systems/service/clients.ts`. */
 export interface Clients {

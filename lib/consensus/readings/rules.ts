@@ -12,6 +12,8 @@ import type {
 
 import { conversionOf, isScalar } from './conversions.ts';
 import { findJson, firstAt, isList, isObject } from './json.ts';
+import { statesOf } from './states.ts';
+import type { StateValues } from './states.ts';
 
 /** A parsed response body: JSON (integers beyond 2^53 as decimal strings), the samples of an exposition, or text. */
 export type Body =
@@ -102,7 +104,12 @@ export type Rule<Derived extends FieldValue = never> = Convert &
     | { readonly consumerGroups: true }
     /** Several lists of peers or members as one, sorted by id. Or a list of texts, without those that are missing. */
     | { readonly lists: readonly Rule[] }
+    | { readonly table: StateTable }
   );
+/** The states, roles and switches in one response, by the system's own names: how to read each, and all its values. */
+export interface StateTable {
+  readonly [name: string]: { readonly read: RulesOf<FieldValue>; readonly values: StateValues };
+}
 export interface PeerRules {
   readonly id: Rule;
   readonly up?: Rule | readonly Rule[];
@@ -451,6 +458,14 @@ const metricFinder = ({
   };
 };
 
+const statesFinder = (table: StateTable): Finder => {
+  const items = Object.entries(table);
+  return (scope) => {
+    const seen = items.flatMap(([name, { read, values }]) => statesOf(name, evaluate(read, scope), values));
+    return seen.length === 0 ? null : seen;
+  };
+};
+
 const sourceOf = (rule: AnyRule): Finder => {
   if ('self' in rule) return ({ self }) => self;
   if ('const' in rule) return () => rule.const;
@@ -461,6 +476,7 @@ const sourceOf = (rule: AnyRule): Finder => {
   if ('groups' in rule) return (scope) => groupsOf(rule, scope);
   if ('consumerGroups' in rule) return consumerGroupsOf;
   if ('lists' in rule) return (scope) => joined(rule.lists, scope);
+  if ('table' in rule) return statesFinder(rule.table);
   if ('hist' in rule) return (scope) => histogramOf(scope, rule.hist);
   if ('strings' in rule) return stringsFinder(rule);
   if ('text' in rule) return (scope) => findText(rule.text, scope);
@@ -550,6 +566,9 @@ export const listError = (rules: AnyRules, body: Body): string | null => {
 const familiesOfRule = (rule: AnyRule): string[] => [
   ...('metric' in rule ? [rule.metric] : []),
   ...('lists' in rule ? rule.lists.flatMap(familiesOfRule) : []),
+  ...('table' in rule
+    ? Object.values(rule.table).flatMap(({ read }) => listOf(read).flatMap(familiesOfRule))
+    : []),
   ...('hist' in rule ? ['bucket', 'sum', 'count'].map((part) => `${rule.hist}_${part}`) : []),
   ...('peers' in rule && 'metric' in rule.peers ? [rule.peers.metric] : []),
   ...('members' in rule && typeof rule.members !== 'string' ? [rule.members.metric] : []),

@@ -1,7 +1,8 @@
 import type { FieldName } from '#lib/model/clusters/fields.ts';
+import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { Membership, NodeId, QuorumRule, Role } from '#lib/model/clusters/node.ts';
 import { ROLES } from '#lib/model/clusters/node.ts';
-import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
+import { isMembers, isPeers, statesIn } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, PeerSeen, Reading } from '#lib/model/clusters/reading.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
@@ -45,6 +46,9 @@ export interface Statement {
   readonly observedAt: Ms;
   readonly role: Role;
   readonly nativeRole: string | null;
+  /** Those that aren't normal. */
+  readonly states?: readonly StateSeen[];
+  readonly lastError?: string | null;
   readonly term: Term | null;
   readonly leader: string | null;
   readonly commitIndex: string | null;
@@ -222,6 +226,8 @@ export const statementOf = (
     observedAt: own.observedAt,
     role: ROLES.find((role) => role === own.fields.role) ?? 'unknown',
     nativeRole: text(own.fields.nativeRole),
+    states: readings.flatMap(({ fields }) => statesIn(fields.states)),
+    lastError: text(first('lastError') ?? first('storageError')),
     term,
     leader: leader === null ? null : resolve(leader),
     commitIndex: integer(first('commitIndex')),

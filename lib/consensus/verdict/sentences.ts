@@ -60,7 +60,9 @@ export const wordingOf = (ranked: RankedFindings, facts: Facts): Wording => {
 export const reasonOf = (ranked: RankedFindings, facts: Facts): Text | null => {
   if (stoppedWording(ranked, facts) !== null) return null;
   const [impact] = ranked.impacts;
-  const causes = ranked.causes.filter(({ kind }) => kind !== 'stalled' || impact?.kind !== 'writes-stalled');
+  const causes = ranked.causes.filter(
+    ({ kind, isEarlier }) => isEarlier !== true && (kind !== 'stalled' || impact?.kind !== 'writes-stalled'),
+  );
   // Direct evidence tells more than which members can't be read.
   const isBetter = impact !== undefined && effectOfKind(impact) === 'hides';
   for (const finding of [

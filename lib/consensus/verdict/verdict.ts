@@ -5,9 +5,10 @@ import type { Effect, StoredFinding } from '#lib/model/clusters/finding.ts';
 
 import { withDependencies } from '../findings/dependencies.ts';
 import type { Facts } from '../findings/facts.ts';
-import { findAll } from '../findings/registry.ts';
+import { findAll, KINDS } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
 import { withUnprovenMargin } from '../view/blind-spots.ts';
+import { extendedAt, withEarlier } from './earlier.ts';
 import { withLasting } from './lasting.ts';
 import { failedShareOf, withoutRefuted } from './measured.ts';
 import { isOutage } from './outage.ts';
@@ -19,7 +20,10 @@ import { reasonOf, wordingOf } from './sentences.ts';
 const MAX_SUBJECTS = 10;
 
 const stored = (finding: Finding, facts: Facts): StoredFinding => {
-  const { kind, subjects = [], reason, domain, dependency, isPlanned } = finding;
+  const { kind, subjects = [], reason, domain, dependency, isPlanned, isEarlier, state } = finding;
+  const { topic } = KINDS[kind];
+  const command = topic && facts.commands?.[topic];
+  const extended = extendedAt(finding, facts);
   return {
     kind,
     effect: effectOfKind(finding),
@@ -30,6 +34,10 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     ...(domain === undefined ? {} : { place: placeName(domain) }),
     ...(dependency === undefined ? {} : { dependency }),
     ...(isPlanned === undefined ? {} : { isPlanned }),
+    ...(extended === undefined ? {} : { extendedAt: extended }),
+    ...(isEarlier === undefined ? {} : { isEarlier }),
+    ...(command === undefined ? {} : { command }),
+    ...(state === undefined ? {} : { state }),
   };
 };
 
@@ -40,7 +48,10 @@ const isSameState = (before: ClusterStatus, effect: Effect): boolean =>
 
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
 export const judge = (own: Facts): ClusterStatus => {
-  const findings = withMaintenance(withoutRefuted(withLasting(findAll(own), own), own), own);
+  const findings = [withLasting, withoutRefuted, withMaintenance, withEarlier].reduce<readonly Finding[]>(
+    (all, step) => step(all, own),
+    findAll(own),
+  );
   const ranking = rank(findings);
   const whole = withDependencies(own, findings);
   // If only the write check shows an outage, its unknown cause may have taken a member that still counts.

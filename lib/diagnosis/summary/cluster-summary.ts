@@ -1,6 +1,13 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
-import { causesIn, isDirect, isSymptom, namesCause, nextStepFor } from '#lib/consensus/findings/stored.ts';
+import {
+  causesIn,
+  isDirect,
+  isSymptom,
+  isUnexplained,
+  namesCause,
+  nextStepFor,
+} from '#lib/consensus/findings/stored.ts';
 import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, DiagnosisStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
@@ -13,7 +20,8 @@ import type { Text } from '#lib/model/text.ts';
 import { isBad } from '../incidents/troubles.ts';
 import { ownCause, restartStep } from './node-cause.ts';
 import type { Cause } from './node-cause.ts';
-import { concise, isSilent, subjectsOf } from './sentences.ts';
+import { quotesOf } from './own-words.ts';
+import { concise, isSilent, namesIn, subjectsOf } from './sentences.ts';
 
 /** A diagnosis takes some seconds to end. It doesn't count once a node that it would restart is up, or the cluster is healthy. */
 export const currentDiagnosis = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatus | null => {
@@ -37,12 +45,16 @@ const nextStep = (
 ): Text | null => {
   const stepsFor = (findings: readonly ShownFinding[]): (Text | null)[] =>
     findings.map((finding) => nextStepFor(finding, cluster, nodeOf));
-  const findings = findingsIn(cluster);
+  const findings = findingsIn(cluster).filter(({ isEarlier }) => isEarlier !== true);
   const causes = causesIn(cluster).filter(({ effect }) => effect !== 'none');
-  const felt = findings.filter(({ effect }) => effect === 'harms-data' || effect === 'slows');
+  const felt = findings.filter(({ effect }) => effect === 'harms-data');
+  const stated = [
+    ...findings.filter(namesCause),
+    ...causes.slice(0, 1).filter((cause) => !isSymptom(cause) || cause.state?.remedy !== undefined),
+  ];
   const steps = [
-    ...stepsFor(findings.filter(namesCause)),
-    ...stepsFor(causes.slice(0, 1).filter((cause) => !isSymptom(cause))),
+    ...stepsFor(stated.filter((finding) => !isUnexplained(finding))),
+    ...stepsFor(stated),
     // A member that is down comes first, since the next failure may stop the cluster.
     ...(only === undefined ? stepsFor(felt) : []),
     diagnosis?.next,
@@ -53,9 +65,30 @@ const nextStep = (
   return steps.find((step) => step != null) ?? null;
 };
 
+/** The members whose faults the cluster has kept working through. */
+const earlierFailed = (cluster: ClusterStatus): NodeId[] => [
+  ...new Set(findingsIn(cluster).flatMap(({ isEarlier, subjects }) => (isEarlier === true ? subjects : []))),
+];
+
+/** A diagnosis without what it says about earlier faults; null: nothing is left. */
+const withoutEarlier = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatus | null => {
+  const diagnosis = currentDiagnosis(cluster, nodeOf);
+  const earlier = earlierFailed(cluster).map((id) => nodeOf(id)?.name ?? id);
+  if (diagnosis === null || earlier.length === 0) return diagnosis;
+  const isNew = (text: Text): boolean => namesIn(text).some((name) => !earlier.includes(name));
+  const { news, next } = diagnosis;
+  if (!news.some(isNew)) return null;
+  return {
+    ...diagnosis,
+    // A sentence without names qualifies the one before it.
+    news: news.filter((text, i) => isNew(namesIn(text).length > 0 ? text : (news[i - 1] ?? text))),
+    next: next !== null && isNew(next) ? next : null,
+  };
+};
+
 /** The diagnosis, unless it only guesses at the fault of members that respond, and that state or show it themselves. */
 const inferredFor = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatus | null => {
-  const diagnosis = currentDiagnosis(cluster, nodeOf);
+  const diagnosis = withoutEarlier(cluster, nodeOf);
   const [first] = causesIn(cluster);
   if (diagnosis === null || first === undefined || !isDirect(first)) return diagnosis;
   const isTold = (id: NodeId): boolean => {
@@ -88,7 +121,8 @@ export const clusterCause = (
   const place = placeCauseOf(cluster);
   if (place !== null) return { cause: [place], next: message('next.zone') };
   const diagnosis = inferredFor(cluster, nodeOf);
-  const down = failed.filter(({ state }) => state === 'down');
+  const earlier = earlierFailed(cluster);
+  const down = failed.filter(({ id, state }) => state === 'down' && !earlier.includes(id));
   const [first] = causesIn(cluster);
   const isExplained =
     diagnosis !== null &&
@@ -96,8 +130,21 @@ export const clusterCause = (
     effectOf(cluster) !== 'harms-data' &&
     (first === undefined || first.effect === 'none' || isSymptom(first)) &&
     down.every(({ id }) => diagnosis.nodes.includes(id));
+  const [best, ...rest] = [...(isExplained || why === null ? [] : [why]), ...(diagnosis?.news ?? [])];
+  const { own = [], other = [] } = Object.groupBy(
+    cluster.members.filter(({ node, words }) => words !== undefined && !earlier.includes(node)),
+    ({ node }) => (first?.subjects.includes(node) === true ? 'own' : 'other'),
+  );
+  const names = earlier.map((id) => nodeOf(id)?.name ?? id);
   return {
-    cause: [...(isExplained || why === null ? [] : [why]), ...(diagnosis?.news ?? [])],
+    cause: [
+      ...(best === undefined ? [] : [best]),
+      ...quotesOf(own, nodeOf),
+      ...rest,
+      // Beside a member that is down, the others only say that they miss it.
+      ...(down.length > 0 || effectOf(cluster) === 'none' ? [] : quotesOf(other, nodeOf)),
+      ...(names.length === 0 ? [] : [message('why.earlier', { nodes: names.join(', ') })]),
+    ],
     next: nextStep(cluster, diagnosis, down, nodeOf),
   };
 };

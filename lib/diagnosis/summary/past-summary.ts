@@ -1,76 +1,15 @@
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import type { IncidentStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
-import type { MessageCode } from '#lib/messages/message.ts';
 import { PLACE_LABELS } from '#lib/model/clusters/failure-domain.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
-import type { Ms } from '#lib/model/time.ts';
 
 import { failedWrites, lossTexts, outageTexts } from './past-harm.ts';
 import type { ClusterLookup } from './past-harm.ts';
+import { inThePast } from './past-tense.ts';
 import { concise, subjectsOf } from './sentences.ts';
 import { pastServiceSummary } from './service-summary.ts';
-
-/** Each sentence in the past tense, and those that it replaces. */
-const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
-  'past.down': ['cause.process-gone', 'incident.nodes', 'why.down', 'why.down-zone'],
-  'past.refused': ['cause.process-gone.refused'],
-  'past.memory': ['cause.process-gone.memory'],
-  'past.unreachable': [
-    'cause.host-gone',
-    'cause.unreachable',
-    'cause.unreachable.host',
-    'cause.cut-off',
-    'cause.partition.unheard',
-  ],
-  'past.silent': ['cause.silent', 'incident.nodes.silent', 'why.suspect', 'why.holder-silent', 'why.hangs'],
-  'past.frozen': ['cause.frozen'],
-  'past.unstable': ['cause.crash-loop', 'cause.unstable'],
-  'past.slow': ['cause.slow', 'cause.overload'],
-  'past.failing': ['cause.errors', 'cause.failing', 'cause.rejected', 'why.not-serving'],
-  'past.full': ['cause.disk-full'],
-  'past.disk-full': ['why.disk-full'],
-  'past.disk-failed': ['why.disk-failed'],
-  'past.audit-failed': ['why.audit-failed'],
-  'past.sealed': ['why.sealed'],
-  'past.certificate-expired': ['why.certificate-expired'],
-  'past.connection-limit': ['why.connection-limit'],
-  'past.no-connections': ['why.no-connections'],
-  'past.diverged': ['why.diverged'],
-  'why.data-lost': ['why.data-lost'],
-  'why.records-lost': ['why.records-lost'],
-  'past.stuck': ['why.stuck', 'why.flow-control'],
-  'past.clock': ['cause.clock-skew'],
-  'past.tls': ['cause.certificate', 'cause.certificate.expired'],
-  'past.dns': ['cause.dns'],
-  'past.split': ['cause.partition', 'cause.partition.members', 'cause.one-way'],
-  'past.path': ['cause.partition.monitor', 'why.withheld'],
-  'past.place-failed': [
-    'summary.place-cause',
-    'cause.zone-outage',
-    'incident.place',
-    'incident.place.silent',
-    'verdict.place-gone',
-  ],
-  'past.churn': ['cause.leader-churn'],
-  'past.rivals': ['cause.split-brain'],
-  'past.offline': ['monitor.isolated'],
-};
-const CASES = new Map(
-  Object.entries(PAST).flatMap(([fault, codes]) => codes.map((code): [string, string] => [code, fault])),
-);
-
-/** @param foundAt for sentences without a time of their own */
-const inThePast = (news: readonly Text[], foundAt: Ms): Text[] => {
-  const told = news.flatMap(({ code: present, params }) => {
-    const code = CASES.get(present);
-    return code === undefined
-      ? []
-      : { code, params: { sinceAt: new Date(foundAt).toISOString(), count: params.down ?? 1, ...params } };
-  });
-  return told.length > 0 || news.length === 0 ? told : [message('past.quoted'), ...news];
-};
 
 /** For an incident of which only the clusters and the severity are known. */
 export const plainTitle = (names: readonly string[], severity: IncidentStatus['severity']): Text => {

@@ -1,3 +1,4 @@
+import type { StateSeen } from './member-state.ts';
 import type {
   ConsumerGroupsSeen,
   FieldValue,
@@ -29,6 +30,10 @@ export interface DeclaredFields {
   groupId: Id;
   role: string;
   nativeRole: string;
+  /** See `readings/states.ts`. Those of all endpoints count. */
+  states: readonly StateSeen[];
+  /** An error that still holds, in its own words. Each change is stored, so it must not contain times or counters. */
+  lastError: string;
   leader: Id;
   term: Integer;
   termMinor: Integer;
@@ -64,6 +69,10 @@ export interface DeclaredFields {
   isUnanswered: boolean;
   registered: Texts;
   size: number;
+  /** How many voters, servers (without sentinels) or members of any kind it counts as present, with itself. */
+  votersCounted: number;
+  serversCounted: number;
+  membersCounted: number;
   voterGroups: Texts;
   weighted: Texts;
   weights: Texts;
@@ -118,7 +127,7 @@ export interface DeclaredFields {
   isPrimaryCluster: boolean;
   isReadOnlyPrimary: boolean;
 
-  /** Why it doesn't count although it responds. */
+  /** Why it doesn't count although it responds, where none of its `states` tells. */
   obstacle: 'stuck' | 'passive' | 'behind' | 'cut-off' | 'unread';
   /** Whether any data of the cluster does, if no replication groups are reported. */
   lacksReplicas: boolean;
@@ -161,6 +170,8 @@ export interface DeclaredFields {
   isServing: boolean;
   /** Why it turns new clients away, on a port that we don't probe; false: it doesn't. */
   turnsAway: string | false;
+  /** How many connections it has refused at its limit since it started. */
+  refusedClients: number;
   /** How long its disk took to sync, on average since its last response. */
   syncMs: number;
   /** How long its clients have waited lately. */

@@ -48,6 +48,20 @@ export interface StoredFinding {
   readonly dependency?: string | undefined;
   /** A maintenance explains it. */
   readonly isPlanned?: true | undefined;
+  /** When it last spread to another member, by the wall clock. Absent: never. */
+  readonly extendedAt?: Ms | undefined;
+  /** The cluster kept working through it, so it doesn't explain the present impact. */
+  readonly isEarlier?: true | undefined;
+  /** The system's own command that would show its cause. */
+  readonly command?: string | undefined;
+  readonly state?: StateMessages | undefined;
+}
+
+/** The codes of the messages for a state that members report. See `MemberState`. */
+export interface StateMessages {
+  readonly meaning: string;
+  readonly remedy?: string | undefined;
+  readonly remedyStops?: true | undefined;
 }
 
 /** The part of a finding that is the same in the log and in the API. */

@@ -1,5 +1,6 @@
 import type { ConsumerGroupState } from './consumer-group.ts';
 import type { Fields } from './fields.ts';
+import type { StateSeen } from './member-state.ts';
 import type { NodeId } from './node.ts';
 import type { Ms } from '../time.ts';
 
@@ -89,6 +90,7 @@ export type FieldValue =
   | readonly MemberSeen[]
   | readonly GroupSeen[]
   | readonly ShardSeen[]
+  | readonly StateSeen[]
   | ConsumerGroupsSeen
   | readonly string[];
 
@@ -102,6 +104,10 @@ export const isPeers = (value: FieldValue | undefined): value is readonly PeerSe
   Array.isArray(value) && value.every((item) => typeof item === 'object' && 'rttMs' in item);
 export const isShards = (value: FieldValue | undefined): value is readonly ShardSeen[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'object' && 'writer' in item);
+export const statesIn = (value: FieldValue | undefined): readonly StateSeen[] =>
+  Array.isArray(value)
+    ? value.filter((item): item is StateSeen => typeof item === 'object' && 'words' in item)
+    : [];
 export const isMembers = (value: FieldValue | undefined): value is readonly MemberSeen[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'object' && 'urls' in item);
 

@@ -12,7 +12,7 @@ import { missingWording, unknownLeaderWording } from '#lib/consensus/verdict/vot
 import { worded } from '#lib/consensus/verdict/wording.ts';
 import { MEMBERS_MISSING, NO_LEADER, WRITES_SLOW } from '../alerts.ts';
 import { reported } from '../facts.ts';
-import { about, impact } from '../kind.ts';
+import { about, impact, unexplained } from '../kind.ts';
 import { areAll, areSomeAway, countsNodes, lacksOnlyMaintained, silentPlace } from '../nodes.ts';
 import { hasVotes, isLeaderUnread, removedVoters } from '../votes.ts';
 import { leaderUnreadMs } from './unknowns.ts';
@@ -40,8 +40,9 @@ export const DEGRADATIONS = {
       return requests.length > 0 || (disks.length > 0 && view.outlook.marginWith(isFast) < 0);
     }),
     say: (_facts, { name }) => worded(message('verdict.slow', { name })),
+    needsNewCause: () => true,
     alerts: [WRITES_SLOW],
-    next: ({ system }) => message('next.slow-writes', { system: system.replace('-cluster', '') }),
+    ...unexplained('requests'),
   }),
   'voters-missing': impact({
     meaning: 'Voters were removed after a failure, and not replaced.',

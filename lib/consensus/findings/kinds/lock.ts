@@ -50,6 +50,7 @@ export const LOCK_FAULTS = {
       );
     }),
     why: (_facts, { nodes }) => message('why.unfenced', { nodes }),
+    past: { 'why.unfenced': 'past.unfenced' },
     alerts: ['NodeDown'],
     next: ({ nodes }) => message('next.fence', { nodes }),
     withoutStop: ({ nodes }) => message('next.check-role', { nodes }),
@@ -64,6 +65,7 @@ export const LOCK_FAULTS = {
       return areBehind && about(ready.map(({ node }) => node).sort());
     }),
     why: (_facts, { nodes }) => message('why.unpromotable', { nodes }),
+    past: { 'why.unpromotable': 'past.unpromotable' },
     alerts: [NO_LEADER],
     next: () => message('next.former-primary'),
   }),
@@ -72,6 +74,7 @@ export const LOCK_FAULTS = {
     effect: 'weakens',
     find: reported(holderThatIs('stopped')),
     why: (_facts, { nodes }) => message('why.holder-stopped', { nodes }),
+    past: { 'why.holder-stopped': 'past.holder-stopped' },
     canBePlanned: true,
     alerts: [NO_LEADER],
     next: ({ nodes }) => message('next.database', { nodes }),
@@ -81,6 +84,7 @@ export const LOCK_FAULTS = {
     effect: 'weakens',
     find: reported(holderThatIs('silent')),
     why: (_facts, { nodes }) => message('why.holder-silent', { nodes }),
+    past: { 'why.holder-silent': 'past.silent' },
     canBePlanned: true,
     alerts: [NO_LEADER],
     next: ({ nodes }) => message('next.database', { nodes }),

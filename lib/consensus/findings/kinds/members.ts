@@ -7,7 +7,7 @@ import { CLUSTER_DEGRADED, MEMBER_NOT_SERVING, NO_LEADER } from '../alerts.ts';
 import type { FindingAlert } from '../alerts.ts';
 import { lastedMs, reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';
-import { about, cause } from '../kind.ts';
+import { about, cause, unexplained } from '../kind.ts';
 import { idleMembers, membersWith } from '../nodes.ts';
 import { ruleOf } from '../votes.ts';
 
@@ -44,6 +44,7 @@ export const MEMBER_FAULTS = {
         count: places.length,
       });
     }),
+    past: { 'why.log-offline': 'past.log-offline' },
     alerts: ['KafkaOfflineLogDirectory'],
     next: ({ nodes, count }) => message('next.disks', { nodes, count }),
   }),
@@ -54,18 +55,30 @@ export const MEMBER_FAULTS = {
       (facts) => facts.view.alarms.includes('flow control') && about(membersWith(facts, 'stuck')),
     ),
     why: (_facts, { nodes, count }) => message('why.flow-control', { nodes, count }),
+    past: { 'why.flow-control': 'past.flow-control' },
     canBePlanned: true,
     alerts: ['MemberNotServing'],
     next: ({ nodes }) => message('next.process-list', { nodes }),
+  }),
+  'slow-disk': cause({
+    meaning: 'A member reports that its disk takes long to sync.',
+    effect: 'weakens',
+    find: reported(({ view }) => about(view.slow.disks)),
+    why: (_facts, { nodes }) => message('why.slow-disk', { nodes }),
+    past: { 'why.slow-disk': 'past.slow-disk' },
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.slow-disk', { nodes }),
   }),
   stuck: cause({
     meaning: 'A member is up, but stores or serves nothing.',
     effect: 'weakens',
     find: (facts) => about(membersWith(facts, 'stuck')),
     why: (_facts, { nodes, count }) => message('why.stuck', { nodes, count }),
+    past: { 'why.stuck': 'past.stuck' },
     canBePlanned: true,
     alerts: [MEMBER_NOT_SERVING],
-    next: ({ nodes, count }) => message('next.disks', { nodes, count }),
+    ...unexplained('requests'),
   }),
   'no-connections': cause({
     meaning: 'New connections to a member fail.',
@@ -76,6 +89,7 @@ export const MEMBER_FAULTS = {
       return first !== undefined && { subjects: closed.map(([node]) => node), error: first[1].error ?? '' };
     },
     why: (_facts, { nodes, error }) => message('why.no-connections', { nodes, error }),
+    past: { 'why.no-connections': 'past.no-connections' },
     canBePlanned: true,
     alerts: [MEMBER_NOT_SERVING],
     next: ({ nodes }) => message('next.connections', { nodes }),
@@ -85,6 +99,7 @@ export const MEMBER_FAULTS = {
     effect: 'weakens',
     find: (facts) => about(membersWith(facts, 'diverged')),
     why: (_facts, { nodes }) => message('why.diverged', { nodes }),
+    past: { 'why.diverged': 'past.diverged' },
     outlastsRestart: true,
     alerts: [MEMBER_DIVERGED],
     next: ({ nodes }) => message('next.diverged', { nodes }),
@@ -95,6 +110,7 @@ export const MEMBER_FAULTS = {
     effect: 'weakens',
     find: (facts) => about(membersWith(facts, 'disputed')),
     why: (_facts, { nodes }) => message('why.data-disputed', { nodes }),
+    past: { 'why.data-disputed': 'past.data-disputed' },
     alerts: [MEMBER_DIVERGED],
     next: () => message('next.data-disputed'),
   }),
@@ -103,9 +119,10 @@ export const MEMBER_FAULTS = {
     effect: 'weakens',
     find: reported((facts) => about(idleMembers(facts))),
     why: (_facts, { nodes }) => message('why.not-serving', { nodes }),
+    past: { 'why.not-serving': 'past.failing' },
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.logs', { nodes }),
+    ...unexplained('replication'),
   }),
   'elections-fail': cause({
     meaning: 'Enough voters are up and begin new terms, but there has been no leader for some seconds.',
@@ -121,8 +138,9 @@ export const MEMBER_FAULTS = {
       return isNewTerm || before?.findings?.some(({ kind }) => kind === 'elections-fail') === true;
     }),
     why: () => message('why.elections-fail'),
+    past: { 'why.elections-fail': 'past.elections-fail' },
     alerts: [NO_LEADER],
-    next: () => message('next.elections-fail'),
+    ...unexplained('election'),
   }),
   disagrees: cause({
     meaning: 'A member doesn’t follow the leader, or isn’t in the primary component.',
@@ -140,10 +158,11 @@ export const MEMBER_FAULTS = {
         ? message('why.not-primary', { rule, nodes })
         : message('why.disagrees', { rule, nodes, leader: leader.node });
     }),
+    past: { 'why.disagrees': 'past.disagrees', 'why.not-primary': 'past.not-primary' },
     isSymptom: true,
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.peers', { nodes }),
+    ...unexplained('replication'),
   }),
   links: cause({
     meaning: 'Members that are up don’t receive each other’s messages.',
@@ -153,6 +172,7 @@ export const MEMBER_FAULTS = {
       const links = linksBetweenMembers(facts).map(({ from, to }) => `${from} → ${to}`);
       return message('why.links', { links: listed(links, MAX_LINKS) });
     },
+    past: { 'why.links': 'past.links' },
     isSymptom: true,
     canBePlanned: (facts) =>
       linksBetweenMembers(facts).every(({ from, to }) =>
@@ -181,6 +201,7 @@ export const MEMBER_FAULTS = {
         },
     ),
     why: reported(({ view }) => message('why.alarm', { alarms: view.alarms.join(', ') })),
+    past: { 'why.alarm': 'past.alarm' },
     canBePlanned: reported(({ view, liveness, maintenanceAlarms }) =>
       view.outlook.statedBy
         .values()
@@ -206,6 +227,7 @@ export const MEMBER_FAULTS = {
     effect: 'weakens',
     find: (facts) => about(membersWith(facts, 'passive')),
     why: (_facts, { nodes }) => message('why.passive', { nodes }),
+    past: { 'why.passive': 'past.passive' },
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
     next: ({ nodes }) => message('next.logs', { nodes }),

@@ -10,7 +10,7 @@ import { isStallLocal, requestsShow, writesShow } from '../clients.ts';
 import { lastedMs, reported } from '../facts.ts';
 import type { ReportedFacts } from '../facts.ts';
 import { leaderlessGroups, servesWithoutVotes } from '../groups.ts';
-import { about, impact } from '../kind.ts';
+import { about, impact, unexplained } from '../kind.ts';
 import { areAll, areMostReplicasDown, countsNodes, dataNodes, downReplicas, idleMembers } from '../nodes.ts';
 import { hasVotes, lacksVotes, ruleOf } from '../votes.ts';
 import { troubledHolder } from './lock.ts';
@@ -67,7 +67,7 @@ export const OUTAGES = {
     find: reported((facts) => facts.view.leaderless && troubledHolder(facts) !== null),
     say: (_facts, { name }) => worded(message('verdict.no-primary', { name })),
     alerts: [WRITES_FAILING, NO_LEADER],
-    next: ({ name }) => message('next.election', { name }),
+    ...unexplained('election'),
   }),
   'quorum-lost': impact({
     meaning: 'Too few voters are up and connected.',
@@ -85,7 +85,7 @@ export const OUTAGES = {
     find: reported((facts) => facts.view.leaderless && ruleOf(facts).stopsWithoutLeader && hasVotes(facts)),
     say: reported(noLeaderWording),
     alerts: [NO_LEADER],
-    next: ({ name }) => message('next.election', { name }),
+    ...unexplained('election'),
   }),
   'several-components': impact({
     meaning: 'Several groups of members each take themselves for the primary component.',
@@ -107,7 +107,7 @@ export const OUTAGES = {
     }),
     say: (_facts, { name }) => worded(message('verdict.none-serving', { name })),
     alerts: [WRITES_FAILING],
-    next: ({ name }) => message('next.member-logs', { name }),
+    ...unexplained('election'),
   }),
   'all-groups-leaderless': impact({
     meaning: 'No partition, queue or stream has a leader.',
@@ -144,9 +144,10 @@ export const OUTAGES = {
     find: reported(writesShow('all-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.write-fails', { name, error }), 'headline.no-writes', 'why.write-fails'),
+    needsNewCause: () => true,
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
-    next: () => message('next.writes'),
+    ...unexplained('requests'),
   }),
   'writes-stalled': impact({
     meaning: 'Writes have been queuing for some seconds, and none is committed.',
@@ -158,9 +159,10 @@ export const OUTAGES = {
     }),
     say: (_facts, { name }) =>
       worded(message('verdict.stalled', { name }), 'headline.no-writes', 'why.stalled'),
+    needsNewCause: () => true,
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
-    next: () => message('next.writes'),
+    ...unexplained('requests'),
   }),
   'requests-fail': impact({
     meaning: 'The requests of a new client fail at the members that take writes.',
@@ -168,8 +170,9 @@ export const OUTAGES = {
     find: reported(requestsShow('all-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.requests-fail', { name, error }), 'headline.no-writes', 'why.requests-fail'),
+    needsNewCause: () => true,
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
-    next: ({ nodes }) => message('next.logs', { nodes }),
+    ...unexplained('requests'),
   }),
 };

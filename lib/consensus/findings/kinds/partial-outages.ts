@@ -6,8 +6,8 @@ import { GROUPS_WITHOUT_LEADER, WRITES_FAILING } from '../alerts.ts';
 import { failingMembers, requestsShow, writesShow } from '../clients.ts';
 import { reported } from '../facts.ts';
 import { leaderlessGroups } from '../groups.ts';
-import { about, impact } from '../kind.ts';
-import { expiredWriters, naming } from '../stated.ts';
+import { about, findOut, impact, naming, unexplained } from '../kind.ts';
+import { expiredWriters } from '../stated.ts';
 import { AT_ONCE } from './outages.ts';
 import { refusing } from './refusals.ts';
 
@@ -34,7 +34,7 @@ export const PARTIAL_OUTAGES = {
       worded(message('verdict.some-writes-fail', { name, error }), 'headline.partly'),
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
-    next: () => message('next.writes'),
+    ...unexplained('requests'),
   }),
   'clients-reject-certificate': impact({
     meaning: 'The certificate of a member that clients write to has expired.',
@@ -52,9 +52,10 @@ export const PARTIAL_OUTAGES = {
     find: reported(requestsShow('some-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.some-requests-fail', { name, error }), 'headline.partly'),
+    needsNewCause: () => true,
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
-    next: ({ nodes }) => message('next.logs', { nodes }),
+    ...unexplained('requests'),
   }),
   'members-fail-requests': impact({
     meaning: 'Some members take connections but fail the requests, while others serve them.',
@@ -63,9 +64,11 @@ export const PARTIAL_OUTAGES = {
     say: (_facts, { name, nodes, error }) =>
       worded(message('verdict.members-fail-requests', { name, nodes, error }), 'headline.partly'),
     namesCause: () => true,
+    needsNewCause: () => true,
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
     next: ({ nodes, count }) => message('next.avoid-members', { nodes, count }),
-    withoutStop: ({ nodes, count, system }) => message('next.held-up', { nodes, count, system }),
+    topic: 'requests',
+    withoutStop: findOut,
   }),
 };

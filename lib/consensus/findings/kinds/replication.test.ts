@@ -51,9 +51,9 @@ test('a replica that nobody streams to isn’t merely lagging', () => {
 
 test('one that the primary or another replica streams to is never told to start over', () => {
   for (const feeder of [1, 2])
-    assert.match(summaryWith(feeder), /^Replication lag on n3\. Next: check the disk/);
+    assert.match(summaryWith(feeder), /^n3 is behind and isn’t catching up.* the cause isn’t known/);
 });
 
 test('nor is one that may stream under a name that Quorate doesn’t know', () => {
-  assert.match(summaryWith(1, 'standby'), /^Replication lag on n3\./);
+  assert.match(summaryWith(1, 'standby'), /^n3 is behind and isn’t catching up/);
 });

@@ -1,13 +1,25 @@
 import { message } from '#lib/messages/message.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import { behindReason } from '#lib/consensus/verdict/group-sentences.ts';
 import { failingReason } from '#lib/consensus/verdict/node-sentences.ts';
+import { isSetAside } from '#lib/consensus/view/members/set-aside.ts';
 import { CLUSTER_DEGRADED, MEMBER_UNREADABLE, NO_LEADER } from '../alerts.ts';
 import { reported } from '../facts.ts';
-import { about, cause } from '../kind.ts';
+import type { ReportedFacts } from '../facts.ts';
+import { about, cause, unexplained } from '../kind.ts';
 import { areSomeAway, lacksOnlyMaintained, membersIn } from '../nodes.ts';
 import { ruleOf } from '../votes.ts';
 import { isLockFree } from './lock.ts';
+
+/** Without a leader, there is nobody to catch up with. */
+const laggingMembers = ({ view, uncounted }: ReportedFacts): NodeId[] =>
+  view.hasQuorum && !view.leaderless
+    ? view.members
+        .filter(({ node, isLagging }) => isLagging === true || uncounted?.get(node) === 'behind')
+        .map(({ node }) => node)
+        .filter((node) => view.liveness(node).state !== 'down' && !isSetAside(view, node))
+    : [];
 
 /** Causes that show in how the members replicate, and in what can be seen of that. */
 export const REPLICATION_FAULTS = {
@@ -31,6 +43,7 @@ export const REPLICATION_FAULTS = {
       return about(behind.filter(({ node }) => known?.(node).databaseState == null && !fed.includes(node)));
     }),
     why: (_facts, { nodes, count }) => message('why.not-streaming', { nodes, count }),
+    past: { 'why.not-streaming': 'past.not-streaming' },
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
     next: ({ nodes }) => message('next.reinit', { nodes }),
@@ -41,29 +54,35 @@ export const REPLICATION_FAULTS = {
     effect: 'weakens',
     find: reported(({ view }) => view.hasQuorum && view.stalled),
     why: () => message('why.stalled'),
+    past: { 'why.stalled': 'past.stalled' },
     isSymptom: true,
     alerts: [CLUSTER_DEGRADED],
-    next: () => message('next.writes'),
+    ...unexplained('requests'),
+  }),
+  'standing-still': cause({
+    meaning: 'A member is too far behind to count, and its position hasn’t moved for 10 s.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const still = facts.ownReports?.filter(({ isStandingStill }) => isStandingStill) ?? [];
+      return about(still.filter(({ node }) => laggingMembers(facts).includes(node)));
+    }),
+    why: (_facts, { nodes, count }) => message('why.standing-still', { nodes, count }),
+    past: { 'why.standing-still': 'past.standing-still' },
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    ...unexplained('replication'),
   }),
   lagging: cause({
     meaning: 'A member is too far behind the leader to count.',
     effect: 'weakens',
-    find: reported(
-      ({ view, uncounted }) =>
-        view.hasQuorum &&
-        about(
-          view.members.filter(
-            ({ node, isLagging }) =>
-              view.liveness(node).state !== 'down' &&
-              (isLagging === true || uncounted?.get(node) === 'behind'),
-          ),
-        ),
-    ),
+    find: reported((facts) => about(laggingMembers(facts))),
     why: (_facts, { nodes }) => message('why.lagging', { nodes }),
+    past: { 'why.lagging': 'past.lagging' },
     isSymptom: true,
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.lag', { nodes }),
+    ...unexplained('replication'),
   }),
   'groups-behind': cause({
     meaning: 'Partitions, queues or streams have replicas that are out of sync.',
@@ -79,6 +98,11 @@ export const REPLICATION_FAULTS = {
       return { subjects: [...new Set(behind)].sort(), isBestCause };
     }),
     why: reported(behindReason),
+    past: {
+      'why.groups-behind': 'past.groups-behind',
+      'why.groups-below-min': 'past.groups-behind',
+      'why.replicas-behind': 'past.replicas-behind',
+    },
     canBePlanned: true,
     alerts: [
       {
@@ -100,7 +124,7 @@ export const REPLICATION_FAULTS = {
         description: 'Stop no other member until they have caught up.',
       },
     ],
-    next: ({ nodes, count }) => (count === 0 ? message('next.replicas') : message('next.lag', { nodes })),
+    ...unexplained('replication'),
   }),
   unread: cause({
     meaning: 'A member isn’t down, but its status can’t be read.',
@@ -114,6 +138,7 @@ export const REPLICATION_FAULTS = {
       return unread.length > 0 && !lacksOnlyMaintained(facts) && about(unread);
     },
     why: failingReason('unreadable'),
+    past: { 'why.unreadable': 'past.unreadable', 'why.failing': 'past.checks-failed' },
     isSymptom: true,
     canBePlanned: true,
     alerts: [MEMBER_UNREADABLE],
@@ -124,6 +149,7 @@ export const REPLICATION_FAULTS = {
     effect: 'weakens',
     find: reported(({ view: { leader } }) => leader.state === 'contested' && about(leader.claims)),
     why: (_facts, { nodes }) => message('why.contested', { nodes }),
+    past: { 'why.contested': 'past.contested' },
     isSymptom: true,
     alerts: [
       {
@@ -143,18 +169,10 @@ export const REPLICATION_FAULTS = {
     effect: 'weakens',
     find: reported(isLockFree),
     why: () => message('why.no-lock'),
+    past: { 'why.no-lock': 'past.no-lock' },
     canBePlanned: true,
     alerts: [NO_LEADER],
     next: ({ name }) => message('next.store', { name }),
-  }),
-  'slow-disk': cause({
-    meaning: 'A member reports that its disk takes long to sync.',
-    effect: 'weakens',
-    find: reported(({ view }) => about(view.slow.disks)),
-    why: (_facts, { nodes }) => message('why.slow-disk', { nodes }),
-    canBePlanned: true,
-    alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.slow-disk', { nodes }),
   }),
   unlisted: cause({
     meaning: 'A voter in the configuration of the cluster isn’t monitored.',
@@ -164,6 +182,7 @@ export const REPLICATION_FAULTS = {
       return writes.rules.unlisted.length > 0 && isWorking && cluster.leader?.state !== 'unknown';
     }),
     why: reported(({ view }) => message('why.unmonitored', { members: view.writes.rules.unlisted.length })),
+    past: { 'why.unmonitored': 'past.unmonitored' },
     alerts: [CLUSTER_DEGRADED],
     next: ({ name }) => message('next.list-members', { name }),
   }),

@@ -15,7 +15,7 @@ import { CLUSTER_DEGRADED, MEMBERS_MISSING, NO_LEADER, QUORUM_AT_RISK, QUORUM_LO
 import { dependenciesThatAre } from '../dependencies.ts';
 import { lastedMs, reported } from '../facts.ts';
 import { servesWithoutVotes } from '../groups.ts';
-import { about, impact } from '../kind.ts';
+import { about, impact, unexplained } from '../kind.ts';
 import { areMostReplicasDown, dataNodes, downReplicas } from '../nodes.ts';
 import { hasUnlistedSpare, hasVotes, lacksSpare, lacksVotes, removedVoters, ruleOf } from '../votes.ts';
 
@@ -106,7 +106,7 @@ export const RISKS = {
     say: reported(noLeaderWording),
     canBePlanned: (facts) => lastedMs(facts, 'no-manager') < HANDOVER_MS,
     alerts: [NO_LEADER],
-    next: ({ name }) => message('next.election', { name }),
+    ...unexplained('election'),
   }),
   'no-spare': impact({
     meaning: 'The cluster can’t tolerate another failure, counting suspect members as down.',

@@ -123,12 +123,12 @@ test('the impact leaves an error to the cause', () => {
   assert.match(cause ?? '', /^New connections to .* fail: no connection in time/);
 });
 
-test('leaders that never stay point to the disks', () => {
+test('leaders that never stay don’t show why', () => {
   const { cause, next } = told(
     play({ status: (tMs) => ({ leader: '0', raftTerm: String(3 + Math.floor(tMs / 1500)) }) }),
   );
   assert.equal(cause, 'The members keep holding elections, but no leader stays.');
-  assert.match(next, /free space/);
+  assert.match(next, /the cause isn’t known/);
 });
 
 const adviceFor = (given: Case, system = 'raft') => {
@@ -138,7 +138,7 @@ const adviceFor = (given: Case, system = 'raft') => {
 
 test('the network is blamed only if a member that its peers hear shows nothing else', () => {
   const hidden = (more: object): Case => ({ states: 'uus', seen: { n3: { withheld: true, ...more } } });
-  assert.match(adviceFor(hidden({ accepts: true })), /check the disk and the log of n3/);
+  assert.match(adviceFor(hidden({ accepts: true })), /the cause isn’t known\. Read the log of n3/);
   assert.match(adviceFor(hidden({ accepts: true }), 'redis'), /SLOWLOG GET on n3/);
   assert.match(
     adviceFor(hidden({ failure: { kind: 'answer', error: 'it answered 401' } })),

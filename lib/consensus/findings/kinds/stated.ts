@@ -2,10 +2,9 @@ import { message } from '#lib/messages/message.ts';
 
 import { MEMBER_NOT_SERVING } from '../alerts.ts';
 import { reported } from '../facts.ts';
-import { about, directCause } from '../kind.ts';
-import { areAll, membersIn } from '../nodes.ts';
-import { naming, states } from '../stated.ts';
-import { ruleOf } from '../votes.ts';
+import { about, directCause, naming, unexplained } from '../kind.ts';
+import { membersIn } from '../nodes.ts';
+import { states } from '../stated.ts';
 
 /** A member that names its fault also fails some check, and that raises one of these. */
 const OF_ITS_FAILURE = ['NodeDown', 'WritesFailing', 'MemberNotServing', 'MemberUnreadable'];
@@ -16,6 +15,7 @@ export const STATED_FAULTS = {
     meaning: 'An error of a member or of the write check says that no space is left.',
     find: states('disk-full'),
     tell: (subjects) => message('why.disk-full', naming(subjects)),
+    past: { 'why.disk-full': 'past.disk-full' },
     outlastsRestart: true,
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
@@ -25,6 +25,7 @@ export const STATED_FAULTS = {
     meaning: 'An error says that a disk has failed, or that its file system is read-only.',
     find: states('disk-failed'),
     tell: (subjects) => message('why.disk-failed', naming(subjects)),
+    past: { 'why.disk-failed': 'past.disk-failed' },
     outlastsRestart: true,
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
@@ -34,6 +35,7 @@ export const STATED_FAULTS = {
     meaning: 'A Vault server says that it is sealed.',
     find: states('sealed'),
     tell: (subjects) => message('why.sealed', naming(subjects)),
+    past: { 'why.sealed': 'past.sealed' },
     canBePlanned: true,
     alerts: ['NodeDown', 'VaultSealed'],
     next: ({ nodes }) => message('next.unseal', { nodes }),
@@ -43,6 +45,7 @@ export const STATED_FAULTS = {
     // Standbys pass on the error of the active node.
     find: (facts) => states('audit-failed')(facts) && about([facts.view?.leader.node ?? []].flat()),
     tell: ({ nodes }) => message('why.audit-failed', { nodes }),
+    past: { 'why.audit-failed': 'past.audit-failed' },
     alerts: OF_ITS_FAILURE,
     next: ({ nodes }) => message('next.audit', { nodes }),
   }),
@@ -50,6 +53,7 @@ export const STATED_FAULTS = {
     meaning: 'The TLS certificate of a member has expired.',
     find: states('certificate-expired'),
     tell: (subjects) => message('why.certificate-expired', naming(subjects)),
+    past: { 'why.certificate-expired': 'past.certificate-expired' },
     outlastsRestart: true,
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
@@ -59,6 +63,7 @@ export const STATED_FAULTS = {
     meaning: 'A member says that it has too many connections or open files.',
     find: states('connection-limit'),
     tell: (subjects) => message('why.connection-limit', naming(subjects)),
+    past: { 'why.connection-limit': 'past.connection-limit' },
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
     next: (subjects) => message('next.connection-limit', naming(subjects)),
@@ -69,9 +74,10 @@ export const STATED_FAULTS = {
       about(nodes.filter(({ node }) => liveness(node).withheld && liveness(node).accepts === true)),
     ),
     tell: ({ nodes, count }) => message('why.hangs', { nodes, count }),
+    past: { 'why.hangs': 'past.silent' },
     canBePlanned: true,
     alerts: [MEMBER_NOT_SERVING],
-    next: ({ nodes, system }) => message('next.hangs', { nodes, system: system.replace('-cluster', '') }),
+    ...unexplained('requests'),
   }),
   'restart-loses-data': directCause({
     meaning: 'A master without a log on disk is down, and no replica has taken over yet.',
@@ -86,16 +92,10 @@ export const STATED_FAULTS = {
       );
     }),
     tell: ({ nodes, count }) => message('why.volatile', { nodes, count }),
+    past: { 'why.volatile': 'past.down' },
     canBePlanned: true,
     alerts: ['NodeDown'],
     next: ({ nodes, system }) =>
       message('next.fail-over', { nodes, by: system === 'redis' ? 'sentinel' : 'cluster' }),
-  }),
-  'needs-bootstrap': directCause({
-    meaning: 'All members of a Galera cluster or a MySQL group are down, so none has a group to join.',
-    find: reported((facts) => ruleOf(facts).isByView && areAll(facts, 'down') && about(facts.nodes)),
-    tell: () => message('why.no-group'),
-    alerts: ['NodeDown'],
-    next: ({ system }) => message('next.bootstrap', { system }),
   }),
 };

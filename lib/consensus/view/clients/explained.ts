@@ -1,11 +1,12 @@
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
+import { isSetAside } from '../members/set-aside.ts';
 import type { ClusterSnapshot } from '../view.ts';
 import type { Checked } from './check-log.ts';
 
 /**
- * Whether a member can't be expected to pass a check: it is away, or a read lacks the leader that it needs.
+ * Whether a member can't be expected to pass a check: it is away or set aside, or a read lacks the leader that it needs.
  * @param isOwnWord whether it reports the failure itself, which shows that it isn't away
  */
 export const isExplained = (
@@ -17,6 +18,7 @@ export const isExplained = (
   const { state, withheld } = view.liveness(node);
   const isSilent = withheld || (state !== 'up' && state !== 'recovering');
   if (isOwnWord ? state === 'down' : isSilent) return true;
+  if (isSetAside(view, node)) return true;
   if (outcome !== 'failed' || !view.hasQuorum) return false;
   const { leader, writes } = view;
   return (

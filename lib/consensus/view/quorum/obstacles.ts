@@ -5,6 +5,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { ClientEvidence } from '../clients/client-checks.ts';
 import { divergenceOf } from '../log/divergence.ts';
+import { isSetAside } from '../members/set-aside.ts';
 import type { ClusterSnapshot } from '../view.ts';
 
 const OBSTACLES = ['stuck', 'passive', 'diverged', 'disputed', 'behind', 'cut-off', 'unread'] as const;
@@ -22,6 +23,25 @@ const LAST_WRITE_MS: Ms = 21_000;
 const LASTING_MS: Ms = 5000;
 
 type Known = (node: NodeId) => Fields;
+
+/** For the states without a vote, the worst first. */
+const OBSTACLE_OF_STATE = [
+  ['fault', 'stuck'],
+  ['deliberate', 'passive'],
+  ['passing', 'behind'],
+  ['symptom', 'cut-off'],
+] as const;
+
+/** Why a member doesn't count, by its own word. */
+const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): MemberObstacle | undefined => {
+  const states = view.outlook.statedBy.get(node)?.states ?? [];
+  const fallsBehind = states.some(({ state }) => state?.advances === false) && !isSetAside(view, node);
+  return (
+    OBSTACLES.find((each) => each === known(node).obstacle) ??
+    OBSTACLE_OF_STATE.find(([is]) => states.some(({ state }) => state?.is === is && !state.votes))?.[1] ??
+    (fallsBehind ? 'behind' : undefined)
+  );
+};
 
 const isCutOff = ({ cluster, outlook: { statedBy } }: ClusterSnapshot, stated: Statement): boolean => {
   const { node, role, standby } = stated;
@@ -82,14 +102,15 @@ export const obstacleOf = (
   const stated = view.outlook.statedBy.get(node);
   if (failsByItself(view, clients, node)) return 'stuck';
   if (stated === undefined || stated.role === 'unknown') return 'unread';
-  const { storageError, obstacle } = known(node);
-  if (typeof storageError === 'string') return 'stuck';
-  const reported = OBSTACLES.find((each) => each === obstacle);
+  if (typeof known(node).storageError === 'string') return 'stuck';
+  const reported = reportedObstacle(view, known, node);
   if (reported !== undefined) return reported;
   if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
+  if (isSetAside(view, node)) return null;
   if (isBehind(view, known, node) || lacksRequiredIndex(view, known, node)) return 'behind';
-  return divergenceOf(view, known, node);
+  const hasUnknownState = stated.states?.some(({ state }) => state === null) === true;
+  return divergenceOf(view, known, node) ?? (hasUnknownState ? 'unread' : null);
 };
 
 /**
@@ -157,7 +178,7 @@ export const createUncounted = () => {
       const isCertain =
         obstacle !== 'behind' ||
         since.index !== now.index ||
-        known(node).obstacle === 'behind' ||
+        reportedObstacle(view, known, node) === 'behind' ||
         lacksRequiredIndex(view, known, node) ||
         view.members.some((each) => each.node === node && each.isLagging === true);
       if (isCertain && now.at - since.at >= LASTING_MS) uncounted.set(node, obstacle);

@@ -1,0 +1,158 @@
+import { message } from '#lib/messages/message.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
+import { isRoutine } from '#lib/model/clusters/member-state.ts';
+import type { MemberState, StateSeen } from '#lib/model/clusters/member-state.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { worded } from '#lib/consensus/verdict/wording.ts';
+import { CLUSTER_DEGRADED, WRITES_FAILING } from '../alerts.ts';
+import { lastedMs, reported } from '../facts.ts';
+import type { Facts } from '../facts.ts';
+import { about, cause, directCause, findOut, impact, unexplained } from '../kind.ts';
+import type { Cause, Evidence, StepParams } from '../kind.ts';
+
+/** Longer than a backup or an upgrade takes. */
+const FORGOTTEN_MS: Ms = 6 * 3_600_000;
+/** A switchover stops writes for a moment. */
+const SWITCHOVER_MS: Ms = 10_000;
+
+const generalMeaning = ({ is, votes, serves, advances }: MemberState): MessageCode => {
+  if (is === 'passing') return votes ? 'state.busy' : 'state.not-ready';
+  if (!advances) return 'state.not-replicating';
+  if (!serves) return 'state.not-serving';
+  return votes ? 'state.unusual' : 'state.not-voting';
+};
+
+const membersWhere = ({ ownReports = [] }: Facts, matches: (seen: StateSeen) => boolean): NodeId[] =>
+  ownReports.flatMap(({ node, states }) => (states.some(matches) ? node : []));
+
+/** One finding for each state that matches. Those that stop work come first, then those with a remedy. */
+const statesWhere = (facts: Facts, matches: (seen: StateSeen) => boolean): Evidence[] => {
+  const found = facts.ownReports?.flatMap(({ states }) => states.filter(matches)) ?? [];
+  const weightOf = ({ stops, remedy }: MemberState): number =>
+    2 * Number(stops !== undefined) + Number(remedy !== undefined);
+  return [...new Set(found.flatMap(({ state }) => state ?? []))]
+    .sort((a, b) => weightOf(b) - weightOf(a))
+    .map((state) => {
+      const { meaning = generalMeaning(state), remedy, remedyStops } = state;
+      return {
+        subjects: membersWhere(facts, (seen) => seen.state === state),
+        state: { meaning, ...(remedy !== undefined && { remedy }), ...(remedyStops && { remedyStops }) },
+      };
+    });
+};
+
+const statesThatAre =
+  (...natures: readonly MemberState['is'][]) =>
+  (facts: Facts): Evidence[] =>
+    statesWhere(facts, (seen) => seen.state !== null && natures.includes(seen.state.is) && !isRoutine(seen));
+
+const meaningOf = ({ nodes, count, state }: Pick<StepParams, 'nodes' | 'count' | 'state'>): Text => ({
+  code: state?.meaning ?? 'state.unusual',
+  params: { nodes, count },
+});
+
+/** What the causes below have in common. @param otherwise the step for a state without a remedy */
+const remedied = (
+  otherwise: (params: StepParams) => Text,
+): Pick<Cause, 'effect' | 'why' | 'canBePlanned' | 'alerts' | 'topic' | 'next' | 'withoutStop'> => {
+  const next = (params: StepParams): Text => {
+    const { nodes, count, state } = params;
+    return state?.remedy === undefined ? otherwise(params) : { code: state.remedy, params: { nodes, count } };
+  };
+  return {
+    effect: 'weakens',
+    why: (_facts, evidence) => meaningOf(evidence),
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    topic: 'replication',
+    next,
+    withoutStop: (params) =>
+      params.state?.remedyStops === true
+        ? message('next.keep-running', { nodes: params.nodes, count: params.count })
+        : next(params),
+  };
+};
+
+/** The kinds in this file follow from the table of states that each system has. */
+export const STATE_IMPACTS = {
+  'state-stops-writes': impact({
+    meaning: 'The members that take writes report a state in which they accept none.',
+    effect: 'stops-writes',
+    find: reported((facts) => {
+      const { view, nodes } = facts;
+      const stopped = membersWhere(facts, ({ state }) => state?.stops === 'writes');
+      const isWhole =
+        stopped.includes(view.leader.node ?? '') ||
+        nodes.every(({ node, state }) => state === 'down' || stopped.includes(node));
+      return isWhole && about(stopped);
+    }),
+    say: (_facts, { name }) => worded(message('headline.no-writes', { name })),
+    needsNewCause: () => true,
+    alerts: [WRITES_FAILING],
+    outageAfterMs: () => SWITCHOVER_MS,
+    ...unexplained('requests'),
+  }),
+  'state-stops-work': impact({
+    meaning: 'A member reports a state in which the cluster doesn’t do a part of its work.',
+    effect: 'stops-some-writes',
+    find: (facts) => about(membersWhere(facts, ({ state }) => state?.stops === 'some-work')),
+    say: (_facts, { name }) => worded(message('verdict.partly-stopped', { name })),
+    needsNewCause: () => true,
+    alerts: [WRITES_FAILING],
+    outageAfterMs: () => SWITCHOVER_MS,
+    ...unexplained('requests'),
+  }),
+};
+
+export const STATE_FAULTS = {
+  'state-fault': directCause({
+    meaning: 'A member reports a fault of its own, or a switch that keeps it from its work.',
+    find: statesThatAre('fault', 'deliberate'),
+    tell: meaningOf,
+    ...remedied(({ nodes }) => message('next.logs', { nodes })),
+  }),
+};
+
+/** A member that is down explains these better. */
+export const STATE_SYMPTOMS = {
+  'state-unknown': cause({
+    meaning: 'A member reports a state that Quorate doesn’t know.',
+    effect: 'weakens',
+    find: (facts) => about(membersWhere(facts, ({ state }) => state === null)),
+    why: (_facts, { nodes, count }) => message('state.unknown', { nodes, count }),
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.look-up', { nodes }),
+  }),
+  'state-passing': cause({
+    meaning: 'For some seconds, a member has reported that it is starting, joining or stopping.',
+    find: statesThatAre('passing'),
+    ...remedied(({ nodes }) => message('next.wait', { nodes })),
+  }),
+  'state-symptom': cause({
+    meaning:
+      'For some seconds, a member has reported a state that the failure of another one or of the network can cause.',
+    find: statesThatAre('symptom'),
+    isSymptom: true,
+    ...remedied(findOut),
+  }),
+};
+
+export const STATE_NOTES = {
+  'state-forgotten': cause({
+    meaning: 'The finding `state-routine` has lasted for six hours.',
+    find: (facts) => lastedMs(facts, 'state-routine') >= FORGOTTEN_MS && statesWhere(facts, isRoutine),
+    ...remedied(findOut),
+  }),
+  'state-routine': cause({
+    meaning:
+      'A member reports a state that is expected now and then, such as for a backup. It keeps its vote.',
+    effect: 'none',
+    find: (facts) => statesWhere(facts, isRoutine),
+    why: (_facts, evidence) => meaningOf(evidence),
+  }),
+};

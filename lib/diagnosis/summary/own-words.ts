@@ -1,0 +1,19 @@
+import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
+import type { MemberStatus } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
+import type { Text } from '#lib/model/text.ts';
+
+const MAX_QUOTES = 2;
+
+/** Quotes the first members that say something unusual. Those that say the same share a sentence. */
+export const quotesOf = (members: readonly MemberStatus[], nodeOf: NodeLookup): Text[] =>
+  [...Map.groupBy(members, ({ words = [] }) => words.join('; ').replace(/\.$/, ''))]
+    .filter(([words]) => words !== '')
+    .slice(0, MAX_QUOTES)
+    .map(([words, same]) =>
+      message('why.says', {
+        nodes: same.map(({ node }) => nodeOf(node)?.name ?? node).join(', '),
+        count: same.length,
+        words,
+      }),
+    );

@@ -14,8 +14,10 @@ const candidatesIn = (state: MonitorState, group: Group): (readonly NodeId[])[] 
   const { nodes } = state.projection();
   const { members = [], findings = [] } = group.status() ?? {};
   return [
-    members.flatMap(({ node }) =>
-      nodes.get(node)?.state === 'down' && !isCrashed(nodes.get(node)) ? node : [],
+    ...['down', 'suspect'].map((silent) =>
+      members.flatMap(({ node }) =>
+        nodes.get(node)?.state === silent && !isCrashed(nodes.get(node)) ? node : [],
+      ),
     ),
     ...findings.filter((each) => kindOf(each)?.withoutStop !== undefined).map(({ subjects }) => subjects),
   ].filter((set) => set.length > 0);

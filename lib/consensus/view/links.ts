@@ -13,6 +13,8 @@ const HELD_MS = 8000;
 
 /** How long members may need to notice that a peer is back. */
 const NOTICED_MS: Ms = 2000;
+/** By then, a member that has fallen silent is suspect. */
+const SUSPECTED_MS: Ms = 5000;
 
 interface Report {
   readonly node: NodeId;
@@ -22,6 +24,8 @@ interface Report {
   readonly heldMs: Ms;
   /** Peer → number of statements in a row that report it as down. */
   readonly down: ReadonlyMap<string, number>;
+  /** When it first reported each of those as down. */
+  readonly downSince: ReadonlyMap<string, Ms>;
   /** Whether this statement and the one before lack a peer. One that has started again may have another name. */
   readonly lacks: (peer: NodeId) => boolean;
 }
@@ -29,7 +33,7 @@ interface Report {
 /** Directed links: messages from `from` don't reach `to`. */
 interface Links {
   readonly broken: readonly BrokenLink[];
-  /** From members that we have only just heard again: `to` may not have noticed that yet. */
+  /** From members that we have only just heard again, which `to` may not have noticed, or that have just fallen silent. */
   readonly unconfirmed: readonly BrokenLink[];
 }
 
@@ -68,24 +72,36 @@ export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Recor
         return;
       }
       const down = new Map<NodeId, number>();
+      const downSince = new Map<NodeId, Ms>();
       for (const { id, up } of seen) {
         const peer = resolve(id);
         down.set(peer, up === false ? (last?.down.get(peer) ?? 0) + 1 : 0);
+        if (up === false) downSince.set(peer, last?.downSince.get(peer) ?? at);
       }
       const ids = seen.map(({ id }) => id);
       listed.set(key, ids);
       const lacks = (peer: NodeId): boolean =>
         listedBefore !== undefined && [...ids, ...listedBefore].every((id) => resolve(id) !== peer);
-      reports.set(key, { node, at, isCalm, heldMs: Math.max(HELD_MS, staleMs[endpoint] ?? 0), down, lacks });
+      reports.set(key, {
+        node,
+        at,
+        isCalm,
+        heldMs: Math.max(HELD_MS, staleMs[endpoint] ?? 0),
+        down,
+        downSince,
+        lacks,
+      });
     },
     /**
      * @param counts whether a member belongs to the group and isn't down
      * @param isSilent whether we don't hear a member. Once we do, earlier reports may have been about its silence.
+     * @param reportedAt when a member last reported its status; null: never
      */
     at: (
       now: Ms,
       counts: (node: NodeId) => boolean,
       isSilent: (node: NodeId) => boolean = () => false,
+      reportedAt: (node: NodeId) => Ms | null = () => null,
     ): Links => {
       for (const node of new Set([...reports.values()].flatMap(({ down }) => [...down.keys()])))
         if (isSilent(node)) silent.add(node);
@@ -101,18 +117,23 @@ export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Recor
               .map((peer): BrokenLink => ({ from: peer, to: report.node, by: 'member' })),
           )
           .sort((a, b) => (`${a.from} ${a.to}` < `${b.from} ${b.to}` ? -1 : 1));
-      const isNoticed = ({ at }: Report, peer: NodeId): boolean =>
-        at >= (backAt.get(peer) ?? -Infinity) + NOTICED_MS;
+      const isConfirmed = ({ at, downSince }: Report, peer: NodeId): boolean => {
+        const since = downSince.get(peer) ?? at;
+        // Peers miss a frozen member sooner than we suspect it. Only one that still responds shows a fault of the link.
+        const mayBeFrozen =
+          !silent.has(peer) && (reportedAt(peer) ?? since) < since && now - since < SUSPECTED_MS;
+        return !mayBeFrozen && at >= (backAt.get(peer) ?? -Infinity) + NOTICED_MS;
+      };
       const unlisted = ({ node, lacks }: Report): NodeId[] =>
         listsConnected
           ? recent.flatMap((other) => (other.node !== node && lacks(other.node) ? other.node : []))
           : [];
       return {
         broken: linksFrom((report) => [
-          ...downIn(report).filter((peer) => isNoticed(report, peer)),
+          ...downIn(report).filter((peer) => isConfirmed(report, peer)),
           ...unlisted(report),
         ]),
-        unconfirmed: linksFrom((report) => downIn(report).filter((peer) => !isNoticed(report, peer))),
+        unconfirmed: linksFrom((report) => downIn(report).filter((peer) => !isConfirmed(report, peer))),
       };
     },
   };

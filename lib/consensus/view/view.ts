@@ -346,6 +346,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         now,
         (node) => isAlive(node) && ids.includes(node) && !reports.isRejected(node),
         (node) => ['suspect', 'down'].includes(detected(node).state),
+        reports.reportedAt,
       );
       const broken = QUORUM[rule].isByView ? mutualLinks(reported) : reported;
       const rules = writeRulesOf(reports, fresh, roster.voters);

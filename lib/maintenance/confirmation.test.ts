@@ -127,3 +127,14 @@ test('a cluster that was never reached blocks only the host of its seed', () => 
   assert.deepEqual([answer, clusters.at(-1)?.reason.code], ['yes', 'stop.never-reached']);
   assert.notEqual(ask(...inspect(), { host: ['db2'] }).answer, 'yes');
 });
+
+test('a seed that has stopped is the whole cluster only if it led while it ran', () => {
+  const reasonAfterStop = (seed: string) => {
+    const { hear, inspect } = start({ clusters: [{ name: 'zk', system: 'zookeeper', seeds: [seed] }] });
+    hear(10);
+    hear(40, () => 'refused');
+    return ask(...inspect(), { host: ['a'] }).clusters[0]?.reason.code;
+  };
+  assert.equal(reasonAfterStop('a:2180'), 'stop.already-down');
+  assert.equal(reasonAfterStop('a:2181'), 'stop.seeds');
+});

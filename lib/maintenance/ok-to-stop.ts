@@ -27,16 +27,18 @@ export interface StopAnswer {
   readonly isPending?: true;
 }
 
-/** Whether a cluster may have members anywhere. Seeds that work as a whole cluster are taken for one. */
+/** Whether a cluster may have members anywhere. Seeds that work as a whole cluster, or did until they stopped, are taken for one. */
 const hasUnlocatedMembers = ({ plan, status }: Group): boolean => {
   if (plan.areSeeds !== true) return false;
   const verdict = status();
   if (verdict === null) return true;
-  const { members, quorum, leader } = verdict;
+  const { members, quorum, leader, lineage } = verdict;
+  const works = !['hides', 'stops-writes'].includes(effectOf(verdict)) && (leader?.state ?? 'one') === 'one';
+  // Only a cluster in which a member was seen to lead has a lineage.
+  const hasStopped = lineage !== undefined && members.every(({ readError }) => readError === 'refused');
   return (
     plan.adapter === null ||
-    ['hides', 'stops-writes'].includes(effectOf(verdict)) ||
-    (leader?.state ?? 'one') !== 'one' ||
+    !(works || hasStopped) ||
     Math.max(members.length, quorum?.voters ?? 0) > plan.members.length
   );
 };

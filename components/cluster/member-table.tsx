@@ -157,6 +157,15 @@ export const MemberTable = ({
                 {leads && <Glyph name="leader" />}
                 {TAGGED.includes(member.role) && <span className="tag">{t(`ui.role.${member.role}`)}</span>}
                 <Flags flags={row?.flags ?? []} />
+                {member.words?.map((words) => (
+                  <samp
+                    key={words}
+                    dir="auto"
+                    className="block font-mono text-12 wrap-anywhere text-ink-3 last:pb-1.5"
+                  >
+                    {words}
+                  </samp>
+                ))}
               </td>
               <td>{row && <SuspicionBar suspicion={suspicionOf(row, at)} />}</td>
               <td className="wrap text-ink-2 @max-5xl:hidden">{roleOf(member)}</td>

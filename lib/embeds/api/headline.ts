@@ -1,3 +1,4 @@
+import { isQuote } from '#lib/diagnosis/summary/own-words.ts';
 import { currentTitles, textDto } from '#lib/http/dto.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
 import { readOpenIncidents } from '#lib/incidents/api/incidents.ts';
@@ -32,7 +33,7 @@ export const headlineDto = (
 ): HeadlineDto => ({
   mark,
   title: textDto(title, lang),
-  cause: cause.map((text) => textDto(text, lang)),
+  cause: cause.filter((text) => !isQuote(text)).map((text) => textDto(text, lang)),
   names: [...names],
   ...(within !== undefined && { within }),
 });

@@ -34,6 +34,7 @@ import { embedProblem, frameOf } from './options.ts';
 import type { EmbedOptions } from './options.ts';
 import type { EmbedDto, EmbedOf, EmbedPanelName, HeadlineDto } from './schema.ts';
 import { live } from './services.ts';
+import { withoutQuotes, withoutWords } from './without-words.ts';
 
 const MAX_NODES = 12;
 const MAX_SERVICES = 60;
@@ -76,7 +77,7 @@ export const observedLevel = (level: Level, strip: ClusterRowDto['summary']['str
 /** Replaces the status strip of each cluster with one over the requested range. */
 const withStrips = (clusters: readonly ClusterRowDto[], lanes: Lanes): ClusterRowDto[] =>
   clusters.map((cluster) => ({
-    ...cluster,
+    ...withoutQuotes(cluster),
     summary: { ...cluster.summary, strip: stripOf(cluster, lanes) },
   }));
 
@@ -223,7 +224,7 @@ const readTopology = async (options: EmbedOptions): Promise<EmbedOf<'topology'>>
     panel: 'topology',
     ...frameOf(options, cluster.at),
     ...(await criticalHeadline(cluster, options)),
-    cluster,
+    cluster: withoutWords(cluster),
     nodes,
   };
 };
@@ -313,7 +314,7 @@ const readLeader = async (options: EmbedOptions): Promise<EmbedOf<'leader'>> => 
       withCritical(consensusHeadline(cluster), await criticalFor(options, { cluster: id })),
       options,
     ),
-    cluster,
+    cluster: withoutWords(cluster),
     lanes,
     leaderChanges: events.filter((event) => !isVariant(event, 'first-seen')).length,
   };

@@ -9,6 +9,7 @@ import { findingsPage } from './docs/findings.ts';
 import { footprintPage } from './docs/footprint.ts';
 import { configSchema, withDefinitions } from './docs/json-schema.ts';
 import { alertsPage, apiPage, eventsPage } from './docs/lists.ts';
+import { statesPage } from './docs/states.ts';
 import { conformancePage, systemsPage } from './docs/systems.ts';
 import { seriesPage } from './docs/series.ts';
 
@@ -22,6 +23,7 @@ const files: Readonly<Record<string, string>> = {
   'docs/reference/events.md': eventsPage(),
   'docs/reference/findings.md': findingsPage(),
   'docs/reference/series.md': await seriesPage(),
+  'docs/reference/states.md': statesPage(),
   'docs/systems/README.md': systemsPage(),
   'docs/systems/conformance.md': conformancePage(),
 };

@@ -69,7 +69,10 @@ test('the title of an event counts the nodes beyond three, and its detail has th
     answers: (node, now) => (isDead(node, now) ? 'refused' : 'ok'),
     hears: (_node, peer, now) => !isDead(peer, now),
   });
-  assert.match(said.at(-1) ?? '', /^diagnosis.changed (kv-\d, ){3}\+1 have been down since /);
+  assert.match(
+    said.findLast((each) => each.includes('kv-')) ?? '',
+    /^diagnosis.changed (kv-\d, ){3}\+1 have been down since /,
+  );
   assert.equal(monitor.state.projection().clusters.get('kv')?.diagnosis?.nodes.length, 4);
 });
 

@@ -29,9 +29,12 @@ export const isGuess = ({ kind, subjects }: Cause, nodes: Projection['nodes']): 
     return node.failure !== undefined && (node.failure.kind !== 'unreached' || node.state !== 'down');
   });
 
-const nextOf = ({ kind, error }: CheckFailure): 'next.push' | 'next.logs' | 'next.address' => {
+/** Members also reject a login while they start, or after they have lost their data. So their log comes first. */
+const nextOf = ({ kind, error }: CheckFailure, isJob: boolean) => {
   if (kind === 'unheard') return 'next.push';
-  return kind === 'closed' || /answered 5\d\d/.test(error) ? 'next.logs' : 'next.address';
+  if (kind === 'restarted') return isJob ? 'next.logs' : 'next.restarted';
+  if (kind === 'closed' || /answered 5\d\d/.test(error)) return 'next.logs';
+  return isJob || kind === 'unreached' ? 'next.address' : 'next.unread';
 };
 
 /** Adds what was observed to a diagnosis: the nodes whose checks fail, and their errors. Null: nothing is wrong. */
@@ -67,7 +70,8 @@ export const withFailingChecks = (
         : [message('cause.failing', { ...params, sinceAt: new Date(since).toISOString() })]),
       ...reasons.slice(0, MAX_QUOTED).map((failure) => message('check.reason', { ...failure })),
     ],
-    next: found === null ? message(nextOf(first.failure), params) : found.next,
+    next:
+      found === null ? message(nextOf(first.failure, cluster.system === 'heartbeats'), params) : found.next,
     isQuiet: false,
   };
 };

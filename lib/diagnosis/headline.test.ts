@@ -43,18 +43,18 @@ test('reports what broke when a leader dies, since when and why, and what to do'
   const found = headline(crashed(new Evidence(), 'n4'));
   assert.equal(
     written(found),
-    'kv-4 has been down since 06:06:43 (connection refused). Next: restart kv-4 on host-4.',
+    'kv-4 has been down since 06:06:43 (connection refused). Next: restart kv-4 on host-4, and look in the log for the reason.',
   );
   assert.equal(
     written(found, 'zh'),
-    'kv-4 自 06:06:43 起宕机（连接被拒绝）。 下一步：在 host-4 上重启 kv-4。',
+    'kv-4 自 06:06:43 起宕机（连接被拒绝）。 下一步：在 host-4 上重启 kv-4，并在日志中查找故障原因。',
   );
 });
 says('nothing is wrong: no news and nothing to do', new Evidence(), '');
 says(
   'several of a kind are one sentence',
   ['n1', 'n2', 'n3'].reduce(crashed, new Evidence()),
-  'kv-1, kv-2, kv-3 have been down since 06:06:43 (connection refused). Next: restart kv-1, kv-2, kv-3.',
+  'kv-1, kv-2, kv-3 have been down since 06:06:43 (connection refused). Next: restart kv-1, kv-2, kv-3, and look in the log for the reason.',
 );
 test('doesn’t advise a restart into the same failure', () => {
   const stepWith = (kind: 'disk' | 'oom', value: string, node = 'n4') =>
@@ -64,13 +64,16 @@ test('doesn’t advise a restart into the same failure', () => {
     'Next: free up disk space on kv-4. A restart won’t help before that.',
   );
   assert.match(stepWith('oom', 'yes'), /^Next: free up memory for kv-4/);
-  assert.equal(stepWith('disk', 'full', 'n1'), 'Next: restart kv-4 on host-4.');
+  assert.equal(
+    stepWith('disk', 'full', 'n1'),
+    'Next: restart kv-4 on host-4, and look in the log for the reason.',
+  );
 });
 const silent = new Evidence().mute('n3').silence(['n3']).say('peer', 'down', ['n3']);
 says(
   'a silent host and a broken network look the same, and the sentence says so',
   silent,
-  'kv-3 has been unreachable since 06:06:43: host-3 or its network is down. Next: check host-3 and its network.',
+  'kv-3 has been unreachable since 06:06:43: host-3 or its network is probably down. Next: check host-3 and its network.',
 );
 says(
   'without a word on the host the process may be to blame as well',
@@ -80,18 +83,18 @@ says(
     .say('peer', 'down', ['n3'])
     .forget('host', 'n3')
     .forget('tcp', 'n3'),
-  'kv-3 hasn’t responded since 06:06:43. The process, the host or the network may be down. Next: check host-3 and its network.',
+  'kv-3 hasn’t responded since 06:06:43. The process, the host or the network may be down. Next: check the process of kv-3, then the host and the network.',
 );
 says(
   'a path that only the monitor lacks is no failure of the node',
   new Evidence().silence(['n2']),
-  'Quorate hasn’t been able to reach kv-2 since 06:06:43, but other members can. The network or a firewall in between may be the cause. Next: check the network between Quorate and kv-2.',
+  'Quorate hasn’t been able to reach kv-2 since 06:06:43, but other members can. The network or a firewall in between may be the cause. Next: check the network between Quorate and kv-2. If it works, read the log there.',
 );
 
 says(
   'when the monitor reaches everything else, the cluster itself is out of reach',
   new Evidence().mute(...NODES).silence(NODES),
-  'kv-1, kv-2, kv-3, kv-4, kv-5 have been unreachable since 06:06:43: they are down or cut off. Next: check the hosts of kv-1, kv-2, kv-3, kv-4, kv-5 and the network.',
+  'kv-1, kv-2, kv-3, kv-4, kv-5 have been unreachable since 06:06:43: they may be down, stuck or cut off. Next: check the processes of kv-1, kv-2, kv-3, kv-4, kv-5, then the hosts and the network.',
 );
 
 test('reports nodes that failed minutes apart with their own times', () => {

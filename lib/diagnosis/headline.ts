@@ -67,7 +67,7 @@ const partitionStatement = (finding: ChosenCause, scope: Scope): Statement => {
   const isOfMonitors = cause.subjects.length + cause.others.length === away.length + monitors.length;
   return isOfMonitors && away.length < nodes.length
     ? { code: 'cause.partition.monitor', next: 'path' }
-    : { code: 'cause.partition.unheard', next: 'host' };
+    : { code: 'cause.partition.unheard', next: 'silent' };
 };
 
 /** States a cause no more specifically than the evidence allows. */
@@ -77,7 +77,7 @@ const statementOf = (finding: ChosenCause, scope: Scope): Statement => {
   const possible = SILENT.filter((each) => each === kind || alike.includes(each));
   if (SILENT.includes(kind) && possible.length > 1) {
     if (possible.some((each) => each !== 'host-gone' && each !== 'cut-off'))
-      return { code: 'cause.silent', next: 'host' };
+      return { code: 'cause.silent', next: 'silent' };
     return place === null
       ? { code: 'cause.unreachable' }
       : { code: 'cause.unreachable.host', isOfHost: true };

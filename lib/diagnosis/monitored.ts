@@ -23,6 +23,8 @@ const hostAnswers = (node: NodePlan, neighbours: readonly MonitoredNode[], at: M
     if (provesHostOf(node, runtime.plan)) {
       const silentMs = runtime.silenceMs(at) ?? Infinity;
       if (silentMs <= HOST_ANSWERS_MS) return true;
+      // A port that takes or refuses connections doesn't speak against its host.
+      if (runtime.last()?.accepted === true || runtime.sign() === 'refused') continue;
       // One that is checked rarely says nothing until its next heartbeat is due.
       isKnown ||= silentMs > 1.5 * runtime.plan.etaMs;
     }

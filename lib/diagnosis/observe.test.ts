@@ -153,7 +153,7 @@ test('diagnoses a killed leader from member reports', () => {
   assert.deepEqual(causes, ['process-gone kv-1']);
   assert.equal(
     headline,
-    'kv-1 has been down since 06:06:10 (connection refused). Next: restart kv-1 on host-1.',
+    'kv-1 has been down since 06:06:10 (connection refused). Next: restart kv-1 on host-1, and look in the log for the reason.',
   );
 });
 

@@ -22,7 +22,7 @@ test('a message shows titles for the ids in it, as they are', () => {
   );
   assert.equal(
     write('next.restart.host', { nodes: '10.0.0.7:80, kv-2', host: 'H1' }),
-    'Next: restart Front, kv-2 on Rack A.',
+    'Next: restart Front, kv-2 on Rack A, and look in the log for the reason.',
   );
   assert.equal(write('past.place', { place: 'host h1' }), 'Host Rack A was down.');
   assert.equal(write('alert.firing.of', { rule: 'shop', subject: 'kv' }), 'shop is firing for 订单库.');

@@ -226,7 +226,7 @@ test('the margin and ok-to-stop leave out a member that is stuck or falls behind
   const indexAt = (tMs: number) => String(100 + Math.floor(tMs / 1000));
   const faults: Record<string, Fault> = {
     stuck: { read: (member, tMs) => (member === 3 && tMs > 0 ? FAILED : {}) },
-    lagging: {
+    'standing-still n3, lagging': {
       status: (member, tMs) => {
         const index = indexAt(member === 3 ? Math.min(0, tMs) : tMs);
         return { raftIndex: index, raftAppliedIndex: index };

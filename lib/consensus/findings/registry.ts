@@ -17,6 +17,7 @@ import { RISKS } from './kinds/risks.ts';
 import { STANDBYS } from './kinds/standbys.ts';
 import { STATED_FAULTS } from './kinds/stated.ts';
 import { STATE_FAULTS, STATE_IMPACTS, STATE_NOTES, STATE_SYMPTOMS } from './kinds/states.ts';
+import { STORAGE_FAULTS } from './kinds/storage.ts';
 import { UNKNOWNS } from './kinds/unknowns.ts';
 
 /** Every kind of finding. Among impacts with the same effect, and among causes, the earlier one counts. */
@@ -33,6 +34,7 @@ export const KINDS = {
   ...STATE_FAULTS,
   ...LOCK_FAULTS,
   ...ABSENCES,
+  ...STORAGE_FAULTS,
   ...STATE_SYMPTOMS,
   ...MEMBER_FAULTS,
   ...REPLICATION_FAULTS,

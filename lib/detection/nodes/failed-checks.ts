@@ -32,6 +32,8 @@ const failureOf = ({ outcome, error, isHeldWorking }: ProbeAnswer): CheckFailure
   error: error ?? outcome,
 });
 
+const RESTARTED: CheckFailure = { kind: 'restarted', error: 'no answer since its port opened again' };
+
 /** Another reason replaces the reported one after this many probes in a row, since each change is an event. */
 const REPEATS = 3;
 
@@ -43,6 +45,8 @@ export interface FailedChecks {
   /** Whether nothing has come back from any of them, not even a refusal. */
   readonly isSilence: boolean;
   readonly wasHostLost: boolean;
+  /** Whether one was refused, and none has got an answer since. */
+  readonly wasRefused?: boolean;
   /** How many in a row have ended like the last one. */
   readonly repeats: number;
   /** Since when something has come back each time; null: nothing did the last time. */
@@ -58,11 +62,14 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
   const isAnswered = sign !== 'refused' && sign !== 'nothing';
   const isSame = before?.last.outcome === last.outcome && before.last.status === last.status;
   const repeats = isSame ? before.repeats + 1 : 1;
-  const failure = failureOf(last);
+  const wasRestarted = before?.failure.kind === 'restarted';
+  const isRestarted = sign === 'nothing' && before?.wasRefused === true && (last.accepted ?? wasRestarted);
+  const failure = isRestarted ? RESTARTED : failureOf(last);
   // A dying process closes connections, too, so a refusal after that says more.
   const isNews =
     before === null ||
     repeats === REPEATS ||
+    isRestarted !== wasRestarted ||
     last.isHeldWorking !== before.last.isHeldWorking ||
     (sign === 'refused' && before.failure.kind === 'closed') ||
     (failure.kind === 'answer' && before.failure.kind !== 'answer');
@@ -72,6 +79,7 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
     count: (before?.count ?? 0) + 1,
     isSilence: sign === 'nothing' && before?.isSilence !== false,
     wasHostLost: last.isHostLost === true || before?.wasHostLost === true,
+    wasRefused: sign === 'refused' || (!isAnswered && before?.wasRefused === true),
     repeats,
     answeringSince: isAnswered ? (before?.answeringSince ?? last.monoAt) : null,
     answeredAt: isAnswered ? last.monoAt : (before?.answeredAt ?? -Infinity),

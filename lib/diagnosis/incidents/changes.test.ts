@@ -447,7 +447,12 @@ test('a zone is one incident that names it, and an unrelated fault stays apart',
       'Zone b: all 6 nodes have refused connections since T.',
       'Next: check the power and network of b. Stop nothing else meanwhile.',
     ],
-    ['1 node in web is down.', '1 of 3 nodes is up.', 'web-c has been down since T.', 'Next: restart web-c.'],
+    [
+      '1 node in web is down.',
+      '1 of 3 nodes is up.',
+      'web-c has been down since T.',
+      'Next: restart web-c, and look in the log for the reason.',
+    ],
   ]);
 });
 
@@ -473,7 +478,10 @@ test('an open incident describes the present, and an ended one its whole', () =>
   };
   stage('lost', ['kv-2', 'kv-3'], 127);
   stage('at-risk', ['kv-1'], 10);
-  assert.deepEqual(summaries(projection)[0]?.slice(2), ['Down: kv-1.', 'Next: restart kv-1.']);
+  assert.deepEqual(summaries(projection)[0]?.slice(2), [
+    'Down: kv-1.',
+    'Next: restart kv-1, and look in the log for the reason.',
+  ]);
   stage('healthy', [], 1);
   const whole = pastSummary(
     projection.incidents.get('1') ?? assert.fail(),

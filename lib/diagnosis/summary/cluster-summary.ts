@@ -52,6 +52,10 @@ const nextStep = (
     ...findings.filter(namesCause),
     ...causes.slice(0, 1).filter((cause) => !isSymptom(cause) || cause.state?.remedy !== undefined),
   ];
+  // If every member refuses it, the login explains why they can't be read.
+  const logins = findings.filter(
+    ({ kind, subjects }) => kind === 'login-refused' && subjects.length === cluster.members.length,
+  );
   const steps = [
     ...stepsFor(stated.filter((finding) => !isUnexplained(finding))),
     ...stepsFor(stated),
@@ -59,6 +63,7 @@ const nextStep = (
     ...(only === undefined ? stepsFor(felt) : []),
     diagnosis?.next,
     only !== undefined && second === undefined ? ownCause(only, [cluster]).next : null,
+    ...(stopsWrites(effectOf(cluster)) ? [] : stepsFor(logins)),
     ...stepsFor(causes),
     ...stepsFor(findings),
   ];

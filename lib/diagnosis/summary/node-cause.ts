@@ -1,3 +1,4 @@
+import { findingIn } from '#lib/consensus/findings/lookup.ts';
 import { isCrashed, safeStep } from '#lib/consensus/findings/safe-step.ts';
 import { nextStepFor, toldOf } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
@@ -6,6 +7,7 @@ import { findingsIn } from '#lib/model/clusters/finding.ts';
 import { conditionText } from '#lib/model/clusters/node-condition.ts';
 import type { Text } from '#lib/model/text.ts';
 
+import { quotesOf } from './own-words.ts';
 import { namesIn } from './sentences.ts';
 
 export type Cause = Pick<Summary, 'cause' | 'next'>;
@@ -44,6 +46,12 @@ export const ownCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): 
   const { name, state, failure, lastHeardAt, since, accepts } = node;
   if (failure !== undefined) return { cause: [message('check.reason', { ...failure })], next: null };
   if (state !== 'down') return { cause: [], next: null };
+  // The port of a member that receives a copy of the data is closed, but the others know that it is joining.
+  if (clusters.some((cluster) => findingIn(cluster, 'recovering')?.subjects.includes(node.id)))
+    return {
+      cause: [message('why.recovering', { nodes: name })],
+      next: message('next.wait', { nodes: name }),
+    };
   const params = { nodes: name, count: 1, sinceAt: new Date(lastHeardAt ?? since).toISOString() };
   const next = restartStep(message('next.restart', params), [node], clusters);
   if (isCrashed(node)) return { cause: [message('suspicion.crashed')], next };
@@ -83,7 +91,12 @@ const directCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): Caus
     for (const finding of findingsIn(cluster)) {
       const told = finding.subjects.includes(id) ? toldOf(finding, name) : null;
       const own = { ...finding, subjects: [id], moreSubjects: 0 };
-      if (told !== null) return { cause: [told], next: nextStepFor(own, cluster, () => node) };
+      if (told === null) continue;
+      const quotes = quotesOf(
+        cluster.members.filter((each) => each.node === id),
+        () => node,
+      );
+      return { cause: [told, ...quotes], next: nextStepFor(own, cluster, () => node) };
     }
   return null;
 };

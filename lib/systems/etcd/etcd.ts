@@ -7,6 +7,7 @@ import { gauge, perSecond, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+import { METRICS_STATES, STATUS_STATES } from './states.ts';
 
 /**
  * Response of the maintenance service's `Status` call. `leader` is missing if the member knows no leader. Ids are
@@ -23,6 +24,7 @@ const status: Rules = {
     { field: 'memberId', map: { '~.*': 'candidate' } },
   ],
   nativeRole: { field: 'role', map: { candidate: 'no-leader' } },
+  states: { table: STATUS_STATES },
   term: { json: 'raftTerm' },
   termText: { field: 'term' },
   commitIndex: { json: 'raftIndex' },
@@ -181,12 +183,17 @@ export const etcd: System = {
   deniedStatus: [400],
   wrongRoleText: 'not supported for learner',
   clients: { writers: 'any', roleWithoutWrites: 'learner', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'etcdctl endpoint health --cluster',
+    replication: 'etcdctl endpoint status --cluster',
+    election: 'etcdctl endpoint status --cluster',
+  },
   isProbedAtClientPort: true,
   liveness: 'status',
   fields: {
     status,
     members,
-    metrics: { ...metrics, ...measures },
+    metrics: { ...metrics, ...measures, states: { table: METRICS_STATES } },
     health: {
       ...serving,
       health: { json: 'health', map: { true: 'up', false: 'degraded' }, mapDefault: null },

@@ -87,7 +87,7 @@ export const ABSENCES = {
     isSymptom: true,
     canBePlanned: true,
     alerts: { none: 'It is the end of a failure that `NodeDown` has reported.' },
-    next: { none: 'It passes by itself.' },
+    next: ({ nodes }) => message('next.wait', { nodes }),
   }),
   'needs-login': cause({
     meaning: 'MySQL delays a TCP check that has no login, or refuses its login, so the check is paused.',
@@ -108,6 +108,6 @@ export const ABSENCES = {
     isSymptom: true,
     canBePlanned: true,
     alerts: [MEMBER_UNREADABLE],
-    next: ({ nodes }) => message('next.address', { nodes }),
+    next: ({ nodes, system }) => message(system === 'heartbeats' ? 'next.address' : 'next.unread', { nodes }),
   }),
 };

@@ -31,6 +31,6 @@ export const DOUBTS = {
     say: ({ name, error }, effect) =>
       effect === 'hides' ? worded(message('verdict.data-unread', { name, error }), 'headline.unknown') : null,
     alerts: [CLUSTER_UNKNOWN],
-    next: ({ name }) => message('next.permissions', { name }),
+    next: ({ name }) => message('next.data-unread', { name }),
   }),
 };

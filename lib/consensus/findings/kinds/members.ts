@@ -11,7 +11,6 @@ import { about, cause, unexplained } from '../kind.ts';
 import { idleMembers, membersWith } from '../nodes.ts';
 import { ruleOf } from '../votes.ts';
 
-const MAX_DIRECTORIES = 5;
 const MAX_LINKS = 4;
 /** A split vote or two are normal. */
 const ELECTING_MS: Ms = 3000;
@@ -32,44 +31,6 @@ const linksBetweenMembers = ({ cluster }: Facts) => cluster.brokenLinks.filter((
 
 /** Causes in members that are up. */
 export const MEMBER_FAULTS = {
-  'log-offline': cause({
-    meaning: 'A log directory of a broker has failed.',
-    effect: 'weakens',
-    find: reported(({ view }) => about([...new Set(view.writes.replicas?.offline?.map(({ node }) => node))])),
-    why: reported(({ view }) => {
-      const places =
-        view.writes.replicas?.offline?.map(({ node, directory }) => `${node}:${directory}`) ?? [];
-      return message('why.log-offline', {
-        directories: listed(places, MAX_DIRECTORIES),
-        count: places.length,
-      });
-    }),
-    past: { 'why.log-offline': 'past.log-offline' },
-    alerts: ['KafkaOfflineLogDirectory'],
-    next: ({ nodes, count }) => message('next.disks', { nodes, count }),
-  }),
-  'flow-control': cause({
-    meaning: 'Members are too slow to apply transactions, and flow control makes all writes wait for them.',
-    effect: 'weakens',
-    find: reported(
-      (facts) => facts.view.alarms.includes('flow control') && about(membersWith(facts, 'stuck')),
-    ),
-    why: (_facts, { nodes, count }) => message('why.flow-control', { nodes, count }),
-    past: { 'why.flow-control': 'past.flow-control' },
-    canBePlanned: true,
-    alerts: ['MemberNotServing'],
-    next: ({ nodes }) => message('next.process-list', { nodes }),
-  }),
-  'slow-disk': cause({
-    meaning: 'A member reports that its disk takes long to sync.',
-    effect: 'weakens',
-    find: reported(({ view }) => about(view.slow.disks)),
-    why: (_facts, { nodes }) => message('why.slow-disk', { nodes }),
-    past: { 'why.slow-disk': 'past.slow-disk' },
-    canBePlanned: true,
-    alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.slow-disk', { nodes }),
-  }),
   stuck: cause({
     meaning: 'A member is up, but stores or serves nothing.',
     effect: 'weakens',

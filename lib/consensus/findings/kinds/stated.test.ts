@@ -139,10 +139,13 @@ const adviceFor = (given: Case, system = 'raft') => {
 test('the network is blamed only if a member that its peers hear shows nothing else', () => {
   const hidden = (more: object): Case => ({ states: 'uus', seen: { n3: { withheld: true, ...more } } });
   assert.match(adviceFor(hidden({ accepts: true })), /the cause isn’t known\. Read the log of n3/);
-  assert.match(adviceFor(hidden({ accepts: true }), 'redis'), /SLOWLOG GET on n3/);
+  assert.match(
+    adviceFor({ ...hidden({ accepts: true }), facts: { commands: { requests: 'SLOWLOG GET' } } }),
+    /SLOWLOG GET on n3/,
+  );
   assert.match(
     adviceFor(hidden({ failure: { kind: 'answer', error: 'it answered 401' } })),
-    /the credentials/,
+    /address, credentials/,
   );
   assert.doesNotMatch(adviceFor(hidden({ accepts: false })), /log of n3/);
 });

@@ -39,7 +39,7 @@ const UNREADABLE: Pick<Impact, 'say' | 'why' | 'next'> = {
   say: (_facts, { name, error }) =>
     worded(message('verdict.unreadable', { name, error }), 'headline.unreadable'),
   why: (_facts, { nodes }) => message('why.unreadable', { nodes }),
-  next: ({ nodes }) => message('next.address', { nodes }),
+  next: ({ nodes }) => message('next.unread', { nodes }),
 };
 
 const unmonitored = (name: string, members: number) =>

@@ -54,7 +54,11 @@ const observedNode = (
     phi: answers ? 0 : runtime.phi(at),
     downLimit: runtime.downLimit(),
     silentMs: decision.failure === undefined ? runtime.silenceMs(at) : runtime.unheardMs(at),
-    accepts: runtime.last()?.accepted ?? null,
+    // A process that has just started also takes connections without answering, and isn't frozen.
+    accepts:
+      runtime.observation(at).failed?.failure.kind === 'restarted'
+        ? null
+        : (runtime.last()?.accepted ?? null),
     hostAnswers: answers || hostAnswers(runtime.plan, neighbours, at),
     isRebooted: vitals.isRebooted(at, silentSince),
     workedWhileSilent: vitals.workedWhileSilent(at),

@@ -35,6 +35,8 @@ interface Links {
   readonly broken: readonly BrokenLink[];
   /** From members that we have only just heard again, which `to` may not have noticed, or that have just fallen silent. */
   readonly unconfirmed: readonly BrokenLink[];
+  /** The members that have just fallen silent. */
+  readonly missed: readonly NodeId[];
 }
 
 const downIn = ({ down }: Report): NodeId[] =>
@@ -117,13 +119,14 @@ export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Recor
               .map((peer): BrokenLink => ({ from: peer, to: report.node, by: 'member' })),
           )
           .sort((a, b) => (`${a.from} ${a.to}` < `${b.from} ${b.to}` ? -1 : 1));
-      const isConfirmed = ({ at, downSince }: Report, peer: NodeId): boolean => {
+      // Peers miss a frozen member sooner than we suspect it. Only one that still responds shows a fault of the link.
+      const mayBeFrozen = ({ at, downSince }: Report, peer: NodeId): boolean => {
         const since = downSince.get(peer) ?? at;
-        // Peers miss a frozen member sooner than we suspect it. Only one that still responds shows a fault of the link.
-        const mayBeFrozen =
-          !silent.has(peer) && (reportedAt(peer) ?? since) < since && now - since < SUSPECTED_MS;
-        return !mayBeFrozen && at >= (backAt.get(peer) ?? -Infinity) + NOTICED_MS;
+        return !silent.has(peer) && (reportedAt(peer) ?? since) < since && now - since < SUSPECTED_MS;
       };
+      const isConfirmed = (report: Report, peer: NodeId): boolean =>
+        !mayBeFrozen(report, peer) && report.at >= (backAt.get(peer) ?? -Infinity) + NOTICED_MS;
+      const missed = recent.flatMap((report) => downIn(report).filter((peer) => mayBeFrozen(report, peer)));
       const unlisted = ({ node, lacks }: Report): NodeId[] =>
         listsConnected
           ? recent.flatMap((other) => (other.node !== node && lacks(other.node) ? other.node : []))
@@ -134,6 +137,7 @@ export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Recor
           ...unlisted(report),
         ]),
         unconfirmed: linksFrom((report) => downIn(report).filter((peer) => !isConfirmed(report, peer))),
+        missed: [...new Set(missed.filter(counts))].sort(),
       };
     },
   };

@@ -109,6 +109,8 @@ export interface ClusterSnapshot {
   readonly dissenters: readonly NodeId[];
   /** Voters that were added, but have never run. */
   readonly unstarted: readonly NodeId[];
+  /** Members that their peers have just lost, and that haven't reported since. They aren't suspect yet. */
+  readonly missed: readonly NodeId[];
   /** How many voters have been read at least once. */
   readonly everRead: number;
   readonly evidence: IdentityEvidence;
@@ -342,7 +344,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const [roster, unstarted] = [membership.roster(), membership.unstarted()];
       const ids = [...new Set([...roster.voters, ...roster.learners])];
       const statedBy = new Map(fresh.map((statement) => [statement.node, statement]));
-      const { broken: reported, unconfirmed } = links.at(
+      const {
+        broken: reported,
+        unconfirmed,
+        missed,
+      } = links.at(
         now,
         (node) => isAlive(node) && ids.includes(node) && !reports.isRejected(node),
         (node) => ['suspect', 'down'].includes(detected(node).state),
@@ -408,6 +414,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         liveness,
         dissenters: membership.isDisputedFor(2 * options.electionTimeoutMs, now) ? dissent : [],
         unstarted,
+        missed,
         everRead: voters.filter((node) => reports.hasReported(node)).length,
         evidence: {
           fresh,

@@ -89,6 +89,7 @@ test('a frozen member isn’t taken for a broken link, not even at first', () =>
       id === 'n3' && tMs > 0 ? FROZEN : status(id, tMs, missing(tMs > 200 ? 'n3' : '', id)),
   });
   assert.doesNotMatch(all, /Messages between|firewall|known to be safe/);
+  assert.match(all, /stopped hearing n3/);
   assert.match(last, /^n3 has probably been frozen .* restart n3/);
 });
 

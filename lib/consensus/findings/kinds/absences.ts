@@ -68,6 +68,17 @@ export const ABSENCES = {
     alerts: ['NodeSuspect'],
     next: ({ nodes }) => message('next.suspect', { nodes }),
   }),
+  missed: cause({
+    meaning: 'Its peers have just lost a member, and it hasn’t responded to Quorate since.',
+    effect: 'weakens',
+    find: reported(({ view }) => about(view.missed)),
+    why: (_facts, { nodes }) => message('why.missed', { nodes }),
+    past: { 'why.missed': 'past.silent' },
+    isSymptom: true,
+    canBePlanned: true,
+    alerts: { none: 'Within 5 s, it ends or becomes `suspect` or `links`.' },
+    next: ({ nodes }) => message('next.suspect', { nodes }),
+  }),
   condition: cause({
     meaning: 'A member is slow, fails checks or restarts often.',
     effect: 'weakens',

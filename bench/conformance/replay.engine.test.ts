@@ -3,6 +3,7 @@ import { describe, test } from 'node:test';
 
 import { stopsWrites } from '#lib/model/clusters/finding.ts';
 
+import { gradeOf } from './explanation.ts';
 import { FAULTS } from './faults.ts';
 import { ALERT_MS, falseOutages, outageIn } from './outcome.ts';
 import { readRecordings } from './recording.ts';
@@ -12,7 +13,7 @@ import { readResults } from './results.ts';
 /** A replay may use a response somewhat before it was recorded. */
 const BEFORE_MS = 2000;
 
-for (const [file, { tried, outcomes }] of readResults())
+for (const [file, { tried, outcomes, explanations }] of readResults())
   void describe(`what ${tried} responded`, () => {
     for (const [fault, recording] of Object.entries(readRecordings(file)))
       void test(fault, () => {
@@ -28,6 +29,8 @@ for (const [file, { tried, outcomes }] of readResults())
         );
         if (!mistakes.includes('reported an outage while writes succeeded'))
           assert.deepEqual(falseOutages(verdicts, writes), []);
+
+        assert.deepEqual(gradeOf(fault, verdicts), { grade: explanations?.[fault], mistakes: [] });
 
         const outage = outageIn({ period: { from: 0, to: endMs }, writes });
         const isLate = FAULTS.some(({ name, fillsDisk }) => name === fault && fillsDisk === true);

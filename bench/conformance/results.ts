@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
+import type { Grade } from './explanation.ts';
 import type { Outcome } from './outcome.ts';
 
 /** What the suite has found for one file in `systems`. The manual's table is written from it. */
@@ -11,6 +12,8 @@ export interface Results {
   readonly tried: string;
   /** By fault. */
   readonly outcomes: Readonly<Record<string, Outcome>>;
+  /** By fault, from the replay of its recording. */
+  readonly explanations?: Readonly<Record<string, Grade>>;
 }
 
 const FOLDER = path.join(import.meta.dirname, 'results');

@@ -1,3 +1,4 @@
+import { STANDING_MS } from '#bench/conformance/explanation.ts';
 import { FAULTS } from '#bench/conformance/faults.ts';
 import type { Finding, Outcome } from '#bench/conformance/outcome.ts';
 import { readResults } from '#bench/conformance/results.ts';
@@ -25,15 +26,22 @@ const foundIn = (outcomes: readonly Outcome[], by: 'with' | 'without'): string =
 
 const summaryOf = (id: string): string[] => {
   const outcomes = resultsOf(id).flatMap((results) => Object.values(results.outcomes));
-  if (outcomes.length === 0) return ['not run', '', ''];
+  if (outcomes.length === 0) return ['not run', '', '', ''];
   const right = outcomes.filter((outcome) => outcome.with.mistakes.length === 0);
-  return [`${right.length} of ${outcomes.length}`, foundIn(outcomes, 'with'), foundIn(outcomes, 'without')];
+  const grades = resultsOf(id).flatMap(({ explanations = {} }) => Object.values(explanations));
+  const counts = ['right', 'unknown', 'wrong'].map((grade) => grades.filter((each) => each === grade).length);
+  return [
+    `${right.length} of ${outcomes.length}`,
+    foundIn(outcomes, 'with'),
+    foundIn(outcomes, 'without'),
+    counts.join(' / '),
+  ];
 };
 
 export const systemsPage = (): string =>
   page('Systems', [
     'To monitor a cluster, open the page of its system and copy the configuration. Each page also says what Quorate reads, and lists the settings that decide whether the system accepts writes. With `system: auto`, the default, Quorate detects the system.',
-    'The systems aren’t equally well proven. The last three columns are from the [conformance suite](conformance.md), which breaks a real cluster in many ways while the system’s own client writes. An **experimental** system was never run: Quorate reads it by its documentation and source alone. Versions that aren’t listed were never tried.',
+    'The systems aren’t equally well proven. The last four columns are from the [conformance suite](conformance.md), which breaks a real cluster in many ways while the system’s own client writes. An **experimental** system was never run: Quorate reads it by its documentation and source alone. Versions that aren’t listed were never tried.',
     table(
       [
         'System',
@@ -42,6 +50,7 @@ export const systemsPage = (): string =>
         'Faults judged right, with the write check',
         'Outages paged in 20 s, with it',
         'Without it',
+        'Causes: right / not known / wrong',
       ],
       BY_NAME.map(({ id, name }) => [
         `[${name}](${pageOf(id)})`,
@@ -60,19 +69,30 @@ const cellOf = ({ alert, mistakes }: Finding): string =>
     ...mistakes.map((each) => `**${each}**`),
   ].join('; ');
 
-const rowsOf = ({ outcomes }: Results): string[][] =>
+const GRADES = { right: 'right', unknown: 'not known', wrong: '**wrong**', none: '' };
+
+const rowsOf = ({ outcomes, explanations }: Results): string[][] =>
   FAULTS.flatMap(({ name }) => {
     const outcome = outcomes[name];
     if (outcome === undefined) return [];
     const { isOutage, gapSeconds } = outcome;
     const writes = isOutage ? 'stop' : gapSeconds === 0 ? 'go on' : `pause for ${gapSeconds} s`;
-    return [[code(name), writes, cellOf(outcome.with), cellOf(outcome.without)]];
+    return [
+      [
+        code(name),
+        writes,
+        cellOf(outcome.with),
+        cellOf(outcome.without),
+        GRADES[explanations?.[name] ?? 'none'],
+      ],
+    ];
   });
 
 export const conformancePage = (): string =>
   page('Conformance', [
     'Use this page to see what Quorate can and can’t tell about your system. Each system got the same faults on a real cluster, while its own client wrote once a second. After a failure, that client turned to the next member. All clusters except that of OpenSearch had TLS and logins. Two built Quorates watched, one with the [write check](../write-check.md) and one without.',
     'An outage is a time of 20 s in which every write fails, and must raise a critical alert within those 20 s. A harmless step must page nobody. Whatever ok-to-stop or the failure tolerance allowed was stopped, during the fault and right after its repair, and writes had to go on. Mistakes are in bold.',
+    `The column **Cause** grades the explanation with the write check, on a replay of what the members responded. It is _right_ if Quorate names what was done to the cluster, and _not known_ if it only says what it saw, such as that a member has stopped or hangs. It is _wrong_ if a false cause or a misleading next step stands for ${STANDING_MS / 1000} s. The column is empty if there was no lasting explanation, or no recording.`,
     table(
       ['Fault', 'What happens'],
       FAULTS.map(({ name, meaning }) => [code(name), meaning]),
@@ -80,6 +100,6 @@ export const conformancePage = (): string =>
     'Each result is from one run, with all programs on one machine with two cores. Most runs shared that machine with those of one or two other systems, which makes alerts somewhat later. To repeat one, see [Contributing](../../CONTRIBUTING.md#the-conformance-suite).',
     ...BY_NAME.flatMap(({ id }) => resultsOf(id)).flatMap((results) => [
       `## ${results.tried}`,
-      table(['Fault', 'Writes', 'With the write check', 'Without'], rowsOf(results)),
+      table(['Fault', 'Writes', 'With the write check', 'Without', 'Cause'], rowsOf(results)),
     ]),
   ]);

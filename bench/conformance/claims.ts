@@ -1,0 +1,78 @@
+/** What an explanation can say is wrong. */
+export type Claim =
+  | 'stopped'
+  | 'frozen'
+  | 'host'
+  | 'peer-link'
+  | 'client-path'
+  | 'slow-disk'
+  | 'full-disk'
+  | 'connections'
+  | 'certificate'
+  | 'login'
+  | 'lost-files'
+  | 'split'
+  | 'no-group';
+
+/** The messages that name each fault as the cause. */
+export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
+  stopped: ['cause.process-gone.refused', 'cause.restart', 'why.holder-stopped', 'why.volatile'],
+  frozen: ['cause.frozen', 'why.hangs'],
+  host: ['cause.unreachable', 'cause.unreachable.host', 'cause.host-gone'],
+  'peer-link': ['why.links', 'cause.partition.members', 'cause.partition', 'cause.one-way'],
+  'client-path': ['why.withheld', 'cause.partition.monitor'],
+  'slow-disk': ['why.slow-disk'],
+  'full-disk': ['why.disk-full', 'cause.disk-full'],
+  connections: ['why.connection-limit', 'why.clients-refused'],
+  certificate: ['why.certificate-expired'],
+  login: ['why.login-refused'],
+  'lost-files': ['why.data-lost'],
+  split: ['why.split'],
+  'no-group': ['why.no-group'],
+};
+
+/** The faults with which each next step helps. With any other, it misleads. */
+export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
+  'next.restart': ['stopped', 'frozen'],
+  'next.restart.host': ['stopped', 'frozen'],
+  'next.bring-back': ['stopped', 'frozen', 'client-path'],
+  'next.silent': ['stopped', 'frozen', 'client-path'],
+  'next.suspect': ['stopped', 'frozen', 'client-path'],
+  'next.members': ['stopped', 'frozen', 'peer-link'],
+  'next.replicas': ['stopped', 'frozen', 'peer-link'],
+  'next.links': ['peer-link'],
+  'next.peers': ['peer-link'],
+  'next.path': ['client-path'],
+  'next.connections': ['client-path', 'connections'],
+  'next.connection-limit': ['connections'],
+  'next.slow-disk': ['slow-disk'],
+  'next.free-disk': ['full-disk'],
+  'next.renew': ['certificate'],
+  'next.login': ['login'],
+  'next.replace': ['lost-files'],
+  'next.restore': ['lost-files'],
+  'next.split-brain': ['split'],
+  'next.bootstrap': ['no-group'],
+  'next.refusal:resources': ['full-disk'],
+  // It helps clients if the fault is in single members.
+  'next.avoid-members': ['peer-link', 'lost-files', 'frozen'],
+};
+
+const NEUTRAL: readonly string[] = `
+  why.down why.suspect why.recovering why.failing why.unreadable why.peers-hear why.no-connections why.missing
+  why.stuck why.stalled why.disagrees why.not-primary why.elections-fail why.alarm why.says
+  why.lagging why.standing-still why.groups-behind why.replicas-behind
+  cause.silent cause.partition.unheard cause.failing cause.rejected cause.leader-churn cause.likely
+  check.reason condition.errors condition.flapping
+  next.find-out next.find-out.command next.logs next.member-logs next.database next.unread next.data-unread
+  next.not-responding next.restarted next.elections next.refusal:commits next.wait next.spare
+`
+  .trim()
+  .split(/\s+/);
+
+/**
+ * Whether a message only says what was seen, what a member reports, where to look, or to wait. One that is in none of the
+ * lists counts as wrong.
+ */
+export const isNeutral = (id: string): boolean =>
+  NEUTRAL.includes(id) || (id.startsWith('state.') && id !== 'state.unknown');

@@ -28,7 +28,7 @@ export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
   login: ['why.login-refused'],
   'lost-files': ['why.data-lost'],
   split: ['why.split'],
-  'no-group': ['why.no-group'],
+  'no-group': ['why.no-group', 'why.dissolved'],
 };
 
 /** The faults with which each next step helps. With any other, it misleads. */
@@ -53,6 +53,7 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
   'next.restore': ['lost-files'],
   'next.split-brain': ['split'],
   'next.bootstrap': ['no-group'],
+  'next.bootstrap-running': ['no-group'],
   'next.refusal:resources': ['full-disk'],
   // It helps clients if the fault is in single members.
   'next.avoid-members': ['peer-link', 'lost-files', 'frozen'],
@@ -65,7 +66,7 @@ const NEUTRAL: readonly string[] = `
   cause.silent cause.partition.unheard cause.failing cause.rejected cause.leader-churn cause.likely
   check.reason condition.errors condition.flapping
   next.find-out next.find-out.command next.logs next.member-logs next.database next.unread next.data-unread
-  next.not-responding next.restarted next.elections next.refusal:commits next.wait next.spare
+  next.own-error next.mysql.error next.not-responding next.restarted next.elections next.refusal:commits next.wait next.spare
 `
   .trim()
   .split(/\s+/);

@@ -15,6 +15,8 @@ export interface NodeLiveness {
   readonly isDelayed?: boolean;
   /** Whether it is in maintenance. Absent: false. */
   readonly isMaintained?: boolean;
+  /** Whether its process is known to have ended. Absent: no. */
+  readonly isCrashed?: boolean;
   /** Whether it takes connections, if its last probe timed out. Absent: unknown. */
   readonly accepts?: boolean | undefined;
   /** Whether another node on its host is down for want of connections, and none there is known to run. Absent: no. */

@@ -1,3 +1,4 @@
+import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import { message } from '#lib/messages/message.ts';
@@ -100,12 +101,13 @@ export const createClusterEvaluator = (
       const withheld = flags.includes('withheld');
       if (state === 'up')
         return { state, withheld, condition, isMaintained, isDelayed: isReportDelayed(health, group, node) };
-      const since = output.projection().nodes.get(node)?.since;
+      const shown = output.projection().nodes.get(node);
       const isRelayed = entry.runtime.plan.via !== undefined;
       return {
         state,
         withheld,
-        since,
+        since: shown?.since,
+        isCrashed: isCrashed(shown),
         isRelayed,
         isWitnessed: entry.witnessedAt !== null,
         isDelayed: failure?.kind === 'delayed',

@@ -23,6 +23,8 @@ export interface Expected {
   readonly writes: 'succeed' | 'fail' | 'vary';
   /** The verdict or an alert must name this member. */
   readonly suspect?: Role;
+  /** A backup looks the same, so the verdict may stay `healthy` for some hours. */
+  readonly isRoutine?: true;
   /** The pessimistic margin. */
   readonly margin?: number;
   /** The host of this member must get no yes from ok-to-stop. */

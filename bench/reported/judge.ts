@@ -27,7 +27,7 @@ export const mistakesIn = (
   const saysFailing = findings.some(({ effect }) => effect.startsWith('stops-'));
   const named = [...findings.flatMap(({ subjects }) => subjects), ...firing.map(({ summary }) => summary)];
   return [
-    level === 'healthy' && 'called healthy',
+    level === 'healthy' && expected.isRoutine !== true && 'called healthy',
     writes === 'fail' && !saysFailing && 'failing writes not shown',
     writes === 'fail' && !firing.some(({ severity }) => severity === 'critical') && 'no critical alert',
     writes === 'succeed' && saysFailing && 'false outage',

@@ -20,6 +20,8 @@ GRANT REPLICATION SLAVE, CONNECTION_ADMIN, BACKUP_ADMIN, GROUP_REPLICATION_STREA
 CREATE USER ${USER} IDENTIFIED BY '${PASSWORD}';
 GRANT SELECT ON performance_schema.replication_group_members TO ${USER};
 GRANT SELECT ON performance_schema.replication_group_member_stats TO ${USER};
+GRANT SELECT ON performance_schema.replication_applier_status_by_worker TO ${USER};
+GRANT REPLICATION CLIENT ON *.* TO ${USER};
 `;
 
 /** How a member sees its group. */

@@ -26,6 +26,7 @@ export const cases: readonly Case[] = [
     cause: 'A donor couldn’t reach a joining member for a state transfer, and has stayed desynced since.',
     writes: 'succeed',
     suspect: 'follower',
+    isRoutine: true,
     // The same state as after the failed transfer.
     inject: ({ follower }) => administer(follower, ['SET GLOBAL wsrep_desync = ON']),
   },

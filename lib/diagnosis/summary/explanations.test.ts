@@ -4,37 +4,14 @@ import { test } from 'node:test';
 import { KINDS } from '#lib/consensus/findings/registry.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { etcd } from '#lib/systems/etcd/etcd.ts';
-import { raft } from '#lib/systems/generic/generic.ts';
-import { simulate } from '#lib/systems/testdata/simulate.ts';
 import type { Simulation } from '#lib/systems/testdata/simulate.ts';
 
-import { clusterSummary } from './cluster-summary.ts';
 import { inThePast } from './past-tense.ts';
+import { explained } from './testdata/explained.ts';
 
 const IDS = ['n1', 'n2', 'n3'];
 const FROZEN = { afterMs: Infinity, accepted: true };
 const REFUSED = { outcome: 'refused', status: null } as const;
-
-/** The causes and next steps that were shown, one after the other. */
-const explained = (simulation: Omit<Simulation, 'port'>, system = raft) => {
-  const said: string[] = [];
-  const moments = simulate(system, {
-    port: 2379,
-    ...simulation,
-    inspect: (state, _at, tMs) => {
-      const { clusters, nodes } = state.projection();
-      const cluster = clusters.get('simulated');
-      if (cluster === undefined || tMs < 0) return;
-      const { cause, next } = clusterSummary(cluster, (id) => nodes.get(id));
-      const text = [cause, next ?? []]
-        .flat()
-        .map((each) => renderText(each, 'en'))
-        .join(' ');
-      if (text !== said.at(-1)) said.push(text);
-    },
-  });
-  return { all: said.join('\n'), last: said.at(-1) ?? '', moments };
-};
 
 const indexAt = (tMs: number) => 10_000 + Math.floor(tMs / 100);
 const status = (id: string, tMs: number, more: object = {}) => {

@@ -45,7 +45,7 @@ ${MEMBERS.map((node) => `      - { node: ${node}, address: "${addressOf(node)}" 
 `;
 
 const statusOf = (variables: Readonly<Record<string, string>>) =>
-  createStatusReader(new Map())(new Map(Object.entries(variables)), 0);
+  createStatusReader()(new Map(Object.entries(variables)), 0);
 const read = (variables: Readonly<Record<string, string>>) =>
   evaluateAll(
     galera.fields.status ?? assert.fail(),
@@ -184,7 +184,7 @@ void describe('Galera', () => {
 
   void test('flow control is reported only while it stops replication most of the time', () => {
     const [{ status } = assert.fail()] = recording('healthy').bodies;
-    const statusAt = createStatusReader(new Map());
+    const statusAt = createStatusReader();
     const alarmsAt = (at: Ms, pausedMs: Ms): readonly string[] =>
       statusAt(
         new Map(Object.entries({ ...status, wsrep_flow_control_paused_ns: String(pausedMs * 1e6) })),

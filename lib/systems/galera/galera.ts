@@ -5,15 +5,16 @@ import { channelRules } from '../mysql/channels.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+import { STATES } from './states.ts';
 
 /** A node's own status: see `status.ts`. Outside of the primary component, it rejects queries. */
-const status: Rules = {
+const status: Rules<'isReadOnly'> = {
   memberId: { json: 'address' },
   otherId: { json: 'name' },
   groupId: { json: 'clusterId' },
   nativeRole: { json: 'state' },
   role: { json: 'isPrimary', map: { true: 'peer', false: 'candidate' } },
-  obstacle: { json: '[?isPrimary=true].state', map: { Synced: null }, mapDefault: 'behind' },
+  states: { table: STATES },
   term: { json: 'view' },
   termText: { field: 'term' },
   componentSize: { json: 'size' },
@@ -21,8 +22,17 @@ const status: Rules = {
   appliedIndex: { json: 'position' },
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
-  refusal: { strings: 'alarms[*]', match: '^(not ready)$', as: 'loading' },
   ...channelRules,
+  isReadOnly: { json: 'isReadOnly' },
+  refusal: [
+    { strings: 'alarms[*]', match: '^(not ready)$', as: 'loading' },
+    // A standby is read-only on purpose.
+    {
+      derive: ({ isReadOnly, sources, mayHaveSources }) =>
+        isReadOnly === true && sources == null && mayHaveSources !== true ? 'readonly' : null,
+    },
+  ],
+  refusedClients: { json: 'refusedClients' },
   denial: { json: 'denial' },
   peers: { peers: { json: 'members[*]' }, fields: { id: { json: '' }, up: { const: true } } },
   members: { members: 'members[*]', fields: { id: { json: '' }, urls: { json: '' } } },
@@ -39,6 +49,11 @@ export const galera: System = {
     status: { protocol: 'mysql', request: 'galera', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'SHOW PROCESSLIST',
+    replication: "SHOW GLOBAL STATUS LIKE 'wsrep%'",
+    election: "SHOW GLOBAL STATUS LIKE 'wsrep%'",
+  },
   isProbedAtClientPort: true,
   liveness: 'status',
   fields: { status },

@@ -11,7 +11,7 @@ void test('a server that lists its port as 0 has the default one', () => {
     wsrep_cluster_size: '2',
     wsrep_incoming_addresses: '10.0.0.1:0,10.0.0.2:3310',
   };
-  const { members } = createStatusReader(new Map())(new Map(Object.entries(variables)), 0);
+  const { members } = createStatusReader()(new Map(Object.entries(variables)), 0);
   assert.deepEqual(members, ['10.0.0.1:3306', '10.0.0.2:3310']);
 });
 
@@ -21,7 +21,7 @@ void test('a server that still lists an earlier view isn’t taken for another o
     wsrep_local_index: '1',
     wsrep_incoming_addresses: 'b:3306,c:3306',
   };
-  const { address, members } = createStatusReader(new Map())(
+  const { address, members } = createStatusReader()(
     new Map(Object.entries({ ...GALERA_STATUS, ...stale })),
     0,
   );

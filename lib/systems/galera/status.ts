@@ -1,5 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
+import { STATE_NAMES } from './states.ts';
+
 /** What a node of a Galera cluster reports, for the rules in `galera.ts`. */
 export interface GaleraStatus {
   /** Where clients reach it, as the cluster lists it; null: not known. */
@@ -9,6 +11,9 @@ export interface GaleraStatus {
   readonly isPrimary: boolean;
   /** In the server's own words, such as `Synced` or `Donor/Desynced`. */
   readonly state: string;
+  /** The variables that `states.ts` lists. */
+  readonly states: Readonly<Record<string, string>>;
+  readonly isReadOnly: boolean;
   /** The number of the primary component's view. */
   readonly view: string | null;
   readonly size: number | null;
@@ -24,8 +29,8 @@ export type Variables = ReadonlyMap<string, string>;
 
 /** What to ask a server. Neither needs any privileges. */
 export const STATUS_QUERY = "SHOW GLOBAL STATUS LIKE 'wsrep\\_%'";
-export const SETTINGS_QUERY =
-  "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('wsrep_node_name', 'wsrep_provider_options')";
+const SETTINGS = ['wsrep_node_name', 'wsrep_provider_options', 'read_only', ...STATE_NAMES];
+export const SETTINGS_QUERY = `SHOW GLOBAL VARIABLES WHERE Variable_name IN ('${SETTINGS.join("', '")}')`;
 
 /** Shorter pauses are usual when a node is a little slower than the others. */
 const PAUSED_SHARE = 0.5;
@@ -47,10 +52,9 @@ const UNKNOWN_ADDRESS = 'AUTO';
 /** A server whose settings name no port listens here, but lists its port as 0. */
 const DEFAULT_PORT = 3306;
 
-/** Converts the variables of one server over time. @throws if it isn't a node of a Galera cluster */
-export const createStatusReader = (settings: Variables) => {
+/** Converts the results of both queries to one server over time. @throws if it isn't a node of a Galera cluster */
+export const createStatusReader = () => {
   const isPaused = createFlowControl();
-  const weight = /pc\.weight = (\d+)/.exec(settings.get('wsrep_provider_options') ?? '')?.[1];
   return (variables: Variables, now: Ms): GaleraStatus => {
     const valueOf = (name: string): string => variables.get(`wsrep_${name}`) ?? '';
     if (valueOf('provider_name') === '') throw new Error('this server doesn’t belong to a Galera cluster');
@@ -66,13 +70,16 @@ export const createStatusReader = (settings: Variables) => {
     // After a state transfer, MariaDB may keep the list of an earlier view, in which its index means another server.
     const isOutdated = isPrimary && listed.length !== size;
     const isKnown = members.length > 0 && !members.includes(UNKNOWN_ADDRESS) && !isOutdated;
+    const weight = /pc\.weight = (\d+)/.exec(valueOf('provider_options'))?.[1];
     const pausedMs = Number(valueOf('flow_control_paused_ns')) / 1e6;
     return {
       address: isKnown && own !== '' ? own : null,
-      name: settings.get('wsrep_node_name') ?? null,
+      name: variables.get('wsrep_node_name') ?? null,
       clusterId: NO_ID.test(id) ? null : id,
       isPrimary,
       state: isPrimary ? valueOf('local_state_comment') : valueOf('cluster_status'),
+      states: Object.fromEntries([...variables].filter(([name]) => STATE_NAMES.includes(name))),
+      isReadOnly: (variables.get('read_only') ?? 'OFF') !== 'OFF',
       view: isPrimary ? valueOf('cluster_conf_id') : null,
       size: size > 0 ? size : null,
       weight: weight === undefined ? 1 : Number(weight),

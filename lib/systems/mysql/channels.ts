@@ -6,6 +6,7 @@ export interface Channels {
   readonly runningSources: readonly string[];
   readonly sourceError: string | null;
   readonly mayHaveSources: boolean;
+  readonly lastError: string | null;
 }
 
 export const NO_CHANNELS: Channels = {
@@ -13,6 +14,7 @@ export const NO_CHANNELS: Channels = {
   runningSources: [],
   sourceError: null,
   mayHaveSources: false,
+  lastError: null,
 };
 
 /** A row by the names of its columns. */
@@ -38,11 +40,17 @@ const isRunning = (row: NamedRow): boolean =>
     (thread) => (row[`Replica_${thread}_Running`] ?? row[`Slave_${thread}_Running`]) === 'Yes',
   );
 
-/** Only the number, because the text may quote the application's data. */
+/** Only the number, because panels show it. */
 const errorOf = (row: NamedRow): string => {
   const number = Number(row.Last_SQL_Errno) || Number(row.Last_IO_Errno);
   return `the channel “${nameOf(row)}” ${number > 0 ? `has error ${number}` : 'isn’t running'}`;
 };
+
+/** The first error of some channels, without the count of attempts; null: they have none. It may quote the application's data. */
+export const errorTextOf = (rows: readonly NamedRow[]): string | null =>
+  rows
+    .flatMap((row) => row.Last_SQL_Error || row.Last_IO_Error || [])[0]
+    ?.replace(/This was attempt .*?attempts\. /, '') ?? null;
 
 /** Converts the rows of a dialect's query. */
 export const channelsOf = (rows: readonly NamedRow[]): Channels => ({
@@ -54,6 +62,7 @@ export const channelsOf = (rows: readonly NamedRow[]): Channels => ({
       .map(errorOf)
       .join(', ') || null,
   mayHaveSources: false,
+  lastError: errorTextOf(rows),
 });
 
 /** For a server that may have channels, but doesn't list them for our user. */
@@ -72,4 +81,5 @@ export const channelRules: Rules = {
   runningSources: [{ strings: 'channels.runningSources[*]' }, { derive: () => [] }],
   sourceError: { json: 'channels.sourceError' },
   mayHaveSources: { json: 'channels.mayHaveSources' },
+  lastError: { json: 'channels.lastError' },
 };

@@ -5,6 +5,7 @@ import type { System } from '../system.ts';
 
 import { channelRules } from './channels.ts';
 import { rules } from './rules.ts';
+import { STATES } from './states.ts';
 
 /** Commits are in order, so one that waits for the disk holds up all others. */
 const STALLED_MS = 4000;
@@ -23,7 +24,7 @@ const status: Rules<'isCommitting' | 'waitingSince'> = {
     { json: 'state', map: { PRIMARY: 'leader', '~.*': 'follower' } },
   ],
   standby: { json: 'state', map: { RECOVERING: 'unfit' }, mapDefault: null },
-  obstacle: { json: 'state', map: { RECOVERING: 'behind' }, mapDefault: null },
+  states: { table: STATES },
   // A group that was started again counts its views from 1.
   term: { json: 'view', capture: String.raw`^(\d+):` },
   termMinor: { json: 'view', capture: String.raw`:(\d+)$` },
@@ -34,6 +35,8 @@ const status: Rules<'isCommitting' | 'waitingSince'> = {
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
   ...channelRules,
+  lastError: [{ json: 'lastError' }, { json: 'channels.lastError' }],
+  refusedClients: { json: 'refusedClients' },
   isReadOnlyPrimary: { json: 'isReadOnlyPrimary' },
   isCommitting: { json: 'isCommitting' },
   waitingSince: {
@@ -75,6 +78,11 @@ export const mysqlGroupReplication: System = {
     ping: { protocol: 'mysql', request: 'ping', parse: 'none', intervalMs: 1000, timeoutMs: 1000 },
   },
   clients: { writers: 'leader', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'SHOW PROCESSLIST',
+    replication: 'SHOW PROCESSLIST',
+    election: 'SELECT * FROM performance_schema.replication_group_members',
+  },
   isProbedAtClientPort: true,
   liveness: 'ping',
   fields: { status },

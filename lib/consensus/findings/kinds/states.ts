@@ -28,6 +28,11 @@ const generalMeaning = ({ is, votes, serves, advances }: MemberState): MessageCo
 const membersWhere = ({ ownReports = [] }: Facts, matches: (seen: StateSeen) => boolean): NodeId[] =>
   ownReports.flatMap(({ node, states }) => (states.some(matches) ? node : []));
 
+/** Whether members say what keeps them in a state, so that waiting won't help. With a symptom, the error may be another member's. */
+const haveErrors = ({ ownReports = [] }: Facts, { is }: MemberState, members: readonly NodeId[]): boolean =>
+  (is === 'passing' || is === 'fault') &&
+  ownReports.every(({ node, lastError }) => lastError !== null || !members.includes(node));
+
 /** One finding for each state that matches. Those that stop work come first, then those with a remedy. */
 const statesWhere = (facts: Facts, matches: (seen: StateSeen) => boolean): Evidence[] => {
   const found = facts.ownReports?.flatMap(({ states }) => states.filter(matches)) ?? [];
@@ -36,9 +41,17 @@ const statesWhere = (facts: Facts, matches: (seen: StateSeen) => boolean): Evide
   return [...new Set(found.flatMap(({ state }) => state ?? []))]
     .sort((a, b) => weightOf(b) - weightOf(a))
     .map((state) => {
-      const { meaning = generalMeaning(state), remedy, remedyStops } = state;
+      const subjects = membersWhere(facts, (seen) => seen.state === state);
+      const isBestCause = haveErrors(facts, state, subjects);
+      const {
+        meaning = generalMeaning(state),
+        remedy = isBestCause ? 'next.own-error' : undefined,
+        remedyStops,
+      } = state;
       return {
-        subjects: membersWhere(facts, (seen) => seen.state === state),
+        isBestCause,
+        // A switch of the whole cluster is no member's fault, and the maintenance of any member explains it.
+        subjects: (state.stops ?? 'writes') === 'writes' ? subjects : [],
         state: { meaning, ...(remedy !== undefined && { remedy }), ...(remedyStops && { remedyStops }) },
       };
     });

@@ -30,11 +30,24 @@ const primaryOf = (fresh: readonly Statement[]): readonly Statement[] => {
 
 const keyOf = (from: NodeId, to: NodeId): string => `${from}\u0000${to}`;
 
+/** A member that applies nothing, as under a backup's lock, still reports an earlier view. It is in the one that lists it. */
+const inCurrentView = (statement: Statement, current: Statement | undefined): Statement => {
+  const { node, term, component, states = [] } = statement;
+  const isPaused =
+    isPrimary(statement) && states.some(({ state }) => state?.votes === true && !state.advances);
+  if (!isPaused || current === undefined || sameTerm(term, current.term)) return statement;
+  const isListed = current.peers.some(({ id, up }) => id === node && up === true);
+  const known = current.component == null ? null : { ...current.component, weight: component?.weight ?? 1 };
+  return isListed ? { ...statement, term: current.term, peers: [], component: known } : statement;
+};
+
 /**
  * A component without a member doesn't show that messages to it are lost: it may just be back, and not have joined yet. So
  * only members that exclude each other count as cut off.
  */
-export const followComponent = (statements: readonly Statement[]): readonly Statement[] => {
+export const followComponent = (reported: readonly Statement[]): readonly Statement[] => {
+  const [current] = primaryOf(reported);
+  const statements = reported.map((statement) => inCurrentView(statement, current));
   const nodes = new Set(statements.map(({ node }) => node));
   const excluded = new Set(
     statements.flatMap(({ node, peers }) =>
@@ -73,7 +86,7 @@ export const joiningIn = (
     ...refusing.filter(
       (node) =>
         fresh.every((statement) => statement.node !== node) &&
-        fresh.some((statement) => isPrimary(statement) && hears(statement, node)),
+        primaryOf(fresh).some((statement) => hears(statement, node)),
     ),
   ]);
 

@@ -3,27 +3,16 @@ import type { Socket } from 'node:net';
 import { codeOf } from '#lib/model/code-of.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { WireTarget } from '#lib/model/targets/probe-target.ts';
-import type { Clock } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
-import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
+import type { SessionKind } from '#lib/probes/session-probe.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
-import { hasReplicaSigns as hasGaleraSigns } from '#lib/systems/galera/network/replica-signs.ts';
-import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
 
-import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
-import { createChannelReader } from './channel-reader.ts';
 import { connectMysql } from './connection.ts';
-import type { MysqlConnection } from './connection.ts';
-import { hasReplicaSigns } from './replica-signs.ts';
-
-/**
- * What to ask a database server for, over MySQL's protocol: its status in a cluster of this kind, as JSON. `ping`: nothing, so that
- * it only has to respond.
- */
-export type MysqlStatus = 'ping' | 'galera' | 'group-replication';
+import { READERS } from './status-readers.ts';
+import type { MysqlStatus } from './status-readers.ts';
 
 /** Codes by which a server refuses a connection or a query. They show that it is alive, even if it only has no connection to spare. */
 const REFUSED = /^ER_/;
@@ -71,37 +60,6 @@ export const refusalOfMysql = ({
 
 /** A handshake that we abandon counts towards a ban, and a waiting statement keeps its thread. */
 export const waitOf = ({ bytesRead }: Socket): Wait => (bytesRead === 0 ? 'ungreeted' : 'uncancellable');
-
-/** How to read each kind of status over a new connection. */
-const READERS: Readonly<
-  Record<MysqlStatus, (connection: MysqlConnection, clock: Clock) => Promise<Session['read']>>
-> = {
-  ping:
-    async ({ rows }) =>
-    async () =>
-      rows('SELECT 1'),
-  galera: async (connection, clock) => {
-    const pairs = async (query: string): Promise<ReadonlyMap<string, string>> =>
-      new Map((await connection.rows(query)).map(([name = '', value = '']) => [name, value]));
-    const statusOf = createStatusReader(await pairs(SETTINGS_QUERY));
-    const readChannels = await createChannelReader(connection, clock);
-    return async () => ({
-      ...statusOf(await pairs(STATUS_QUERY), clock.mono()),
-      channels: await readChannels(() => hasGaleraSigns(connection)),
-    });
-  },
-  'group-replication': async (connection, clock) => {
-    const readChannels = await createChannelReader(connection, clock);
-    return async () => {
-      const [server, members] = [await connection.rows(SERVER_QUERY), await connection.rows(MEMBERS_QUERY)];
-      return groupStatusOf(
-        server,
-        members,
-        await readChannels(() => hasReplicaSigns(connection, server, members)),
-      );
-    };
-  },
-};
 
 /** Queries a database server for its status in a cluster. */
 export const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptions): Prober =>

@@ -1,0 +1,76 @@
+import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Session } from '#lib/probes/session-probe.ts';
+import { hasReplicaSigns as hasGaleraSigns } from '#lib/systems/galera/network/replica-signs.ts';
+import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
+import type { Variables } from '#lib/systems/galera/status.ts';
+
+import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
+import { createChannelReader } from './channel-reader.ts';
+import type { MysqlConnection } from './connection.ts';
+import { createErrorReader } from './group-errors.ts';
+import { hasReplicaSigns } from './replica-signs.ts';
+
+/**
+ * What to ask a database server for, over MySQL's protocol: its status in a cluster of this kind, as JSON. `ping`: nothing, so that
+ * it only has to respond.
+ */
+export type MysqlStatus = 'ping' | 'galera' | 'group-replication';
+
+const SETTINGS_MS: Ms = 3000;
+const COUNTER_MS: Ms = 10_000;
+const REFUSED = 'Connection_errors_max_connections';
+
+/** Repeats the last result of a read until it is this old. */
+const atMostEvery = <Result>(ms: Ms, clock: Clock, read: () => Promise<Result>): (() => Promise<Result>) => {
+  let last: { readonly at: Ms; readonly result: Result } | null = null;
+  return async () => {
+    if (last === null || clock.mono() - last.at >= ms) last = { at: clock.mono(), result: await read() };
+    return last.result;
+  };
+};
+
+const variablesOf = async ({ rows }: MysqlConnection, query: string): Promise<Variables> =>
+  new Map((await rows(query)).map(([name = '', value = '']) => [name, value]));
+
+const createCounterReader = (connection: MysqlConnection, clock: Clock): (() => Promise<number | null>) =>
+  atMostEvery(COUNTER_MS, clock, async () => {
+    const count = (await variablesOf(connection, `SHOW GLOBAL STATUS LIKE '${REFUSED}'`)).get(REFUSED);
+    return count === undefined ? null : Number(count);
+  });
+
+/** How to read each kind of status over a new connection. */
+export const READERS: Readonly<
+  Record<MysqlStatus, (connection: MysqlConnection, clock: Clock) => Promise<Session['read']>>
+> = {
+  ping:
+    async ({ rows }) =>
+    async () =>
+      rows('SELECT 1'),
+  galera: async (connection, clock) => {
+    const statusOf = createStatusReader();
+    const readChannels = await createChannelReader(connection, clock);
+    const settings = atMostEvery(SETTINGS_MS, clock, () => variablesOf(connection, SETTINGS_QUERY));
+    const channels = atMostEvery(SETTINGS_MS, clock, () => readChannels(() => hasGaleraSigns(connection)));
+    const readRefused = createCounterReader(connection, clock);
+    return async () => {
+      const variables = new Map([...(await settings()), ...(await variablesOf(connection, STATUS_QUERY))]);
+      return {
+        ...statusOf(variables, clock.mono()),
+        channels: await channels(),
+        refusedClients: await readRefused(),
+      };
+    };
+  },
+  'group-replication': async (connection, clock) => {
+    const readChannels = await createChannelReader(connection, clock);
+    const readError = createErrorReader(connection, clock);
+    const readRefused = createCounterReader(connection, clock);
+    return async () => {
+      const [server, members] = [await connection.rows(SERVER_QUERY), await connection.rows(MEMBERS_QUERY)];
+      const channels = await readChannels(() => hasReplicaSigns(connection, server, members));
+      const status = groupStatusOf(server, members, channels);
+      const lastError = ['RECOVERING', 'ERROR'].includes(status.state) ? await readError() : null;
+      return { ...status, lastError, refusedClients: await readRefused() };
+    };
+  },
+};

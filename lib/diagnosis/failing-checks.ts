@@ -20,14 +20,20 @@ const SHOWN: readonly CauseKind[] = [
 const MAX_QUOTED = 2;
 
 /** Whether a cause guesses at host, network or load, although its nodes answer or aren't known to have ever run. */
-export const isGuess = ({ kind, subjects }: Cause, nodes: Projection['nodes']): boolean =>
-  !SHOWN.includes(kind) &&
-  subjects.some((id) => nodes.has(id)) &&
-  subjects.every((id) => {
-    const node = nodes.get(id);
-    if (node === undefined) return true; // the monitor's side of a partition
-    return node.failure !== undefined && (node.failure.kind !== 'unreached' || node.state !== 'down');
-  });
+export const isGuess = ({ kind, subjects, others }: Cause, nodes: Projection['nodes']): boolean => {
+  const known = (ids: readonly string[]): NodeStatus[] => ids.flatMap((id) => nodes.get(id) ?? []);
+  const areAll = (ids: readonly string[], matches: (node: NodeStatus) => boolean): boolean =>
+    known(ids).length > 0 && known(ids).every(matches);
+  return (
+    !SHOWN.includes(kind) &&
+    (areAll(
+      subjects,
+      ({ failure, state }) => failure !== undefined && (failure.kind !== 'unreached' || state !== 'down'),
+    ) ||
+      // Those that are still starting look like the other side of a partition.
+      areAll(others, ({ failure }) => failure?.kind === 'restarted'))
+  );
+};
 
 /** Members also reject a login while they start, or after they have lost their data. So their log comes first. */
 const nextOf = ({ kind, error }: CheckFailure, isJob: boolean) => {

@@ -19,6 +19,8 @@ export interface NodeLiveness {
   readonly isCrashed?: boolean;
   /** Whether it takes connections, if its last probe timed out. Absent: unknown. */
   readonly accepts?: boolean | undefined;
+  /** Whether it took the connection of its last probe, and closed it. Absent: no. */
+  readonly closes?: boolean;
   /** Whether another node on its host is down for want of connections, and none there is known to run. Absent: no. */
   readonly isHostDown?: () => boolean;
   readonly failure?: CheckFailure | undefined;

@@ -113,6 +113,7 @@ export const createClusterEvaluator = (
         isDelayed: failure?.kind === 'delayed',
         isMaintained,
         accepts: entry.runtime.last()?.accepted,
+        closes: entry.runtime.last()?.outcome === 'reset',
         isHostDown: () => isHostDown(output.projection().nodes, node),
         failure,
         condition,

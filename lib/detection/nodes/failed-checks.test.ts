@@ -230,3 +230,9 @@ test('an exporter that is up, but can’t read its cluster, is no good news', ()
   assert.match(run(1, page, { 'x/e/cluster': TIMEOUT }), /^unknown: .*timeout/);
   assert.match(run(1, page, { 'x/e/cluster': metrics }), /^healthy/);
 });
+
+test('another error of the same kind replaces the reason once it has lasted', () => {
+  const { run } = play(WEB);
+  assert.match(run(31, failed('http-status', 'closed in the handshake')), /closed in the handshake/);
+  assert.match(run(5, failed('http-status', 'offline mode')), /Reason: offline mode/);
+});

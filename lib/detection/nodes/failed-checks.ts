@@ -49,6 +49,8 @@ export interface FailedChecks {
   readonly wasRefused?: boolean;
   /** How many in a row have ended like the last one. */
   readonly repeats: number;
+  /** How many in a row have had the error of the last one. */
+  readonly errorRepeats: number;
   /** Since when something has come back each time; null: nothing did the last time. */
   readonly answeringSince: Ms | null;
   /** When something last came back; -Infinity: never. */
@@ -62,6 +64,7 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
   const isAnswered = sign !== 'refused' && sign !== 'nothing';
   const isSame = before?.last.outcome === last.outcome && before.last.status === last.status;
   const repeats = isSame ? before.repeats + 1 : 1;
+  const errorRepeats = isSame && before.last.error === last.error ? before.errorRepeats + 1 : 1;
   const wasRestarted = before?.failure.kind === 'restarted';
   const isRestarted = sign === 'nothing' && before?.wasRefused === true && (last.accepted ?? wasRestarted);
   const failure = isRestarted ? RESTARTED : failureOf(last);
@@ -69,6 +72,7 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
   const isNews =
     before === null ||
     repeats === REPEATS ||
+    errorRepeats === REPEATS ||
     isRestarted !== wasRestarted ||
     last.isHeldWorking !== before.last.isHeldWorking ||
     (sign === 'refused' && before.failure.kind === 'closed') ||
@@ -81,6 +85,7 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
     wasHostLost: last.isHostLost === true || before?.wasHostLost === true,
     wasRefused: sign === 'refused' || (!isAnswered && before?.wasRefused === true),
     repeats,
+    errorRepeats,
     answeringSince: isAnswered ? (before?.answeringSince ?? last.monoAt) : null,
     answeredAt: isAnswered ? last.monoAt : (before?.answeredAt ?? -Infinity),
     failure: isNews && failure.error !== before?.failure.error ? failure : (before?.failure ?? failure),

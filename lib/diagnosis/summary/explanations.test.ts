@@ -92,19 +92,56 @@ test('a member that hasn’t answered since its restart isn’t called frozen', 
   assert.match(restarted(20_000).last, /connection refused.* restart n3/);
 });
 
-const etcdWith = (errorsAt: (tMs: number) => string[]) =>
-  explained(
-    {
-      endMs: 10_000,
-      respond: (id, target, tMs) => {
-        if (target.kind !== 'http' || !target.url.endsWith('/status'))
-          return { outcome: 'http-status', status: 404 };
-        const own = { header: { member_id: id.slice(1) }, leader: '1', raftTerm: '2' };
-        return { body: JSON.stringify({ ...own, errors: id === 'n3' && tMs > 0 ? errorsAt(tMs) : [] }) };
-      },
+test('two of them aren’t taken for one side of a partition', () => {
+  const { last } = explained({
+    endMs: 40_000,
+    respond: (id, _target, tMs) => {
+      if (tMs < 0) return status(id, tMs);
+      if (id === 'n1') return status(id, 0, { state: 'candidate', leader: null, ...missing('n1', id) });
+      return tMs < 1500 ? REFUSED : FROZEN;
     },
-    etcd,
-  );
+  });
+  assert.match(last, /closed and opened again.* logs of n2, n3 and of the other members/);
+});
+
+test('the network isn’t blamed for a member that closes our connections', () => {
+  const { last } = explained({
+    endMs: 40_000,
+    respond: (id, _target, tMs) =>
+      id === 'n3' && tMs > 0 ? { outcome: 'reset', status: null } : status(id, tMs, missing('', id)),
+  });
+  assert.match(last, /^No status from n3.* read the log of n3/);
+});
+
+const etcdStatus =
+  (errorsAt: (tMs: number) => string[]): Simulation['respond'] =>
+  (id, target, tMs) => {
+    if (target.kind !== 'http' || !target.url.endsWith('/status'))
+      return { outcome: 'http-status', status: 404 };
+    const own = { header: { member_id: id.slice(1) }, leader: '1', raftTerm: '2' };
+    return { body: JSON.stringify({ ...own, errors: id === 'n3' && tMs > 0 ? errorsAt(tMs) : [] }) };
+  };
+
+test('the step for connections that fail follows from how they fail', () => {
+  const failing = (result: object) =>
+    explained(
+      {
+        endMs: 30_000,
+        respond: etcdStatus(() => []),
+        serve: ({ host }, tMs) =>
+          host.endsWith('.3') && tMs > 0
+            ? { outcome: 'unreachable', did: 'connect', ...result }
+            : { outcome: 'ok', did: 'read' },
+      },
+      etcd,
+    ).last;
+  assert.match(failing({ error: 'offline mode', isTurnedAway: true }), /repair what the error of n3 names/);
+  assert.match(failing({ error: 'connect ECONNREFUSED' }), /runs and listens/);
+  assert.match(failing({ error: 'no connection in time' }), /firewall/);
+});
+
+const etcdWith = (errorsAt: (tMs: number) => string[]) =>
+  explained({ endMs: 10_000, respond: etcdStatus(errorsAt) }, etcd);
 
 test('a state that the table lacks is quoted, and isn’t counted on', () => {
   const { last, moments } = etcdWith(() => ['constructor']);

@@ -3,7 +3,6 @@ import { test } from 'node:test';
 
 import { galera } from '#lib/systems/galera/galera.ts';
 import { createStatusReader } from '#lib/systems/galera/status.ts';
-import { responding } from '#lib/systems/testdata/responses.ts';
 import { between, levelsIn } from '#lib/systems/testdata/simulate.ts';
 import type { Simulation } from '#lib/systems/testdata/simulate.ts';
 
@@ -25,14 +24,17 @@ const outside = (i: number, members: number[], position?: number) => ({
   wsrep_local_state_comment: 'Initialized',
 });
 
+/** @param variablesOf null: the server is silent */
 const after = (
-  variablesOf: (i: number, tMs: number) => Record<string, string>,
+  variablesOf: (i: number, tMs: number) => Record<string, string> | null,
   more: Partial<Simulation> = {},
 ) => {
-  const respond = responding((i, _request, tMs) =>
-    createStatusReader()(new Map(Object.entries(tMs < 0 ? inView(i, [1, 2, 3]) : variablesOf(i, tMs))), 0),
-  );
-  return explained({ endMs: 30_000, respond, ...more }, galera, 3306);
+  const respond: Simulation['respond'] = (member, _target, tMs) => {
+    const i = Number(member.slice(1));
+    const variables = tMs < 0 ? inView(i, [1, 2, 3]) : variablesOf(i, tMs);
+    return variables && { body: JSON.stringify(createStatusReader()(new Map(Object.entries(variables)), 0)) };
+  };
+  return explained({ endMs: 40_000, respond, ...more }, galera, 3306);
 };
 
 test('a server that was voted out isn’t taken for a fault of the network', () => {
@@ -82,13 +84,8 @@ test('a bootstrap is advised at the server with the newest data', () => {
   );
 });
 
-test('none is advised while servers are only cut off, or a silent one may have a group', () => {
+test('none is advised while servers are only cut off, or silent ones may have a group', () => {
   assert.doesNotMatch(after((i) => outside(i, [i])).all, /bootstrap/);
-  const respond: Simulation['respond'] = (member, target, tMs) =>
-    member !== 'n3' && tMs > 0
-      ? null
-      : responding((i) =>
-          createStatusReader()(new Map(Object.entries(tMs < 0 ? inView(i, [1, 2, 3]) : outside(i, [i]))), 0),
-        )(member, target, tMs);
-  assert.doesNotMatch(explained({ endMs: 40_000, respond }, galera, 3306).all, /bootstrap/);
+  assert.doesNotMatch(after((i) => (i === 3 ? outside(i, [i]) : null)).all, /bootstrap/);
+  assert.doesNotMatch(after(() => null).all, /group to join/);
 });

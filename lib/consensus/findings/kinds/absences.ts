@@ -1,19 +1,21 @@
 import { message } from '#lib/messages/message.ts';
 
 import { conditionReason, downReason, failingReason } from '#lib/consensus/verdict/node-sentences.ts';
+import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import { CHECK_NEEDS_LOGIN, CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, cause } from '../kind.ts';
 import { membersIn, pausedNodes } from '../nodes.ts';
 
+const turnsAway = ({ withheld, failure, closes }: NodeLiveness): boolean =>
+  withheld && (failure?.kind === 'answer' || closes === true);
+
 /** Causes that the failure detector finds. */
 export const ABSENCES = {
   'turned-away': cause({
-    meaning: 'A member that its peers hear responds to Quorate with an error.',
+    meaning: 'A member that its peers hear responds to Quorate with an error, or closes its connections.',
     effect: 'weakens',
-    find: reported(({ nodes, liveness }) =>
-      about(nodes.filter(({ node }) => liveness(node).withheld && liveness(node).failure?.kind === 'answer')),
-    ),
+    find: reported(({ nodes, liveness }) => about(nodes.filter(({ node }) => turnsAway(liveness(node))))),
     why: failingReason('unreadable'),
     past: { 'why.failing': 'past.checks-failed' },
     canBePlanned: true,

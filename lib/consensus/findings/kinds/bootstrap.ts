@@ -6,7 +6,6 @@ import { QUORUM_LOST } from '../alerts.ts';
 import { lastedMs, reported } from '../facts.ts';
 import type { ReportedFacts } from '../facts.ts';
 import { about, directCause, naming } from '../kind.ts';
-import { areAll } from '../nodes.ts';
 import { ruleOf } from '../votes.ts';
 
 /** Members that have met again agree on a group within this time, if they can. */
@@ -44,8 +43,12 @@ const newestOf = ({ view, nodes, known }: ReportedFacts): NodeId | undefined => 
 /** Causes where a group doesn't form again by itself. */
 export const BOOTSTRAPS = {
   'needs-bootstrap': directCause({
-    meaning: 'All members of a Galera cluster or a MySQL group are down, so none has a group to join.',
-    find: reported((facts) => ruleOf(facts).isByView && areAll(facts, 'down') && about(facts.nodes)),
+    meaning: 'All members of a Galera cluster or a MySQL group have stopped, so none has a group to join.',
+    // Members that are only silent may have their group behind a firewall.
+    find: reported((facts) => {
+      const { nodes, liveness } = facts;
+      return ruleOf(facts).isByView && nodes.every(({ node }) => liveness(node).isCrashed) && about(nodes);
+    }),
     tell: () => message('why.no-group'),
     past: { 'why.no-group': 'past.no-group' },
     alerts: ['NodeDown'],

@@ -1,6 +1,8 @@
 import { message } from '#lib/messages/message.ts';
+import type { MessageCode } from '#lib/messages/message.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import { listed } from '#lib/model/strings/listed.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { CLUSTER_DEGRADED, MEMBER_NOT_SERVING, NO_LEADER } from '../alerts.ts';
@@ -29,6 +31,12 @@ const MEMBER_DIVERGED: FindingAlert = {
 
 const linksBetweenMembers = ({ cluster }: Facts) => cluster.brokenLinks.filter(({ by }) => by === 'member');
 
+/** A member that answers, if only with a refusal, can be reached. */
+const stepForConnection = ({ isTurnedAway, error = '' }: ClientResult): MessageCode => {
+  if (isTurnedAway === true) return 'next.own-error';
+  return error.includes('ECONNREFUSED') ? 'next.listener' : 'next.connections';
+};
+
 /** Causes in members that are up. */
 export const MEMBER_FAULTS = {
   stuck: cause({
@@ -47,13 +55,15 @@ export const MEMBER_FAULTS = {
     find: ({ clients }) => {
       const closed = [...(clients?.failing ?? [])].filter(([, { outcome }]) => outcome === 'unreachable');
       const [first] = closed;
-      return first !== undefined && { subjects: closed.map(([node]) => node), error: first[1].error ?? '' };
+      if (first === undefined) return null;
+      const state = { meaning: 'why.no-connections', remedy: stepForConnection(first[1]) };
+      return { subjects: closed.map(([node]) => node), error: first[1].error ?? '', state };
     },
     why: (_facts, { nodes, error }) => message('why.no-connections', { nodes, error }),
     past: { 'why.no-connections': 'past.no-connections' },
     canBePlanned: true,
     alerts: [MEMBER_NOT_SERVING],
-    next: ({ nodes }) => message('next.connections', { nodes }),
+    next: ({ nodes, state }) => ({ code: state?.remedy ?? 'next.connections', params: { nodes } }),
   }),
   diverged: cause({
     meaning: 'A member has applied the same log as the majority, but has other data.',

@@ -26,7 +26,7 @@ export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
   connections: ['why.connection-limit', 'why.clients-refused'],
   certificate: ['why.certificate-expired'],
   login: ['why.login-refused'],
-  'lost-files': ['why.data-lost', 'state.vault.uninitialized'],
+  'lost-files': ['why.data-lost', 'why.groups-lost', 'why.member-lost', 'state.vault.uninitialized'],
   split: ['why.split'],
   'no-group': ['why.no-group', 'why.dissolved'],
 };
@@ -69,7 +69,8 @@ const NEUTRAL: readonly string[] = `
   cause.silent cause.partition.unheard cause.failing cause.rejected cause.leader-churn cause.likely
   check.reason condition.errors condition.flapping
   next.find-out next.find-out.command next.logs next.member-logs next.database next.unread next.data-unread
-  next.own-error next.mysql.error next.not-responding next.restarted next.elections next.refusal:commits next.wait next.spare
+  next.own-error next.mysql.error next.redis.link-down
+  next.not-responding next.restarted next.elections next.refusal:commits next.wait next.spare
 `
   .trim()
   .split(/\s+/);

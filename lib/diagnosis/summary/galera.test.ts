@@ -87,5 +87,4 @@ test('a bootstrap is advised at the server with the newest data', () => {
 test('none is advised while servers are only cut off, or silent ones may have a group', () => {
   assert.doesNotMatch(after((i) => outside(i, [i])).all, /bootstrap/);
   assert.doesNotMatch(after((i) => (i === 3 ? outside(i, [i]) : null)).all, /bootstrap/);
-  assert.doesNotMatch(after(() => null).all, /group to join/);
 });

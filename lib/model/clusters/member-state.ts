@@ -14,8 +14,12 @@ export interface MemberState<Code extends string = string> {
   readonly serves: boolean;
   /** Whether it keeps up with new writes. */
   readonly advances: boolean;
-  /** `writes`: if the leader has it, or else all members. `some-work`: a part of the cluster's work, if any member has it. */
-  readonly stops?: 'writes' | 'some-work';
+  /**
+   * - `writes`: if the leader has it, or else all members.
+   * - `some-work`: a part of the cluster's work, if any member has it.
+   * - `failover`: the cluster works, but doesn't replace what fails.
+   */
+  readonly stops?: 'writes' | 'some-work' | 'failover';
   /** A message with `nodes` and `count` that says what it means. Absent: a general one. */
   readonly meaning?: Code;
   /** Such a message for the system's own remedy, if there is just one. */

@@ -1,5 +1,6 @@
 import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
+import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -35,10 +36,18 @@ const OBSTACLE_OF_STATE = [
 /** Why a member doesn't count, by its own word. */
 const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): MemberObstacle | undefined => {
   const states = view.outlook.statedBy.get(node)?.states ?? [];
-  const fallsBehind = states.some(({ state }) => state?.advances === false) && !isSetAside(view, node);
+  const worst = OBSTACLE_OF_STATE.find(([is]) =>
+    states.some(({ state }) => state?.is === is && !state.votes),
+  )?.[1];
+  const onlyLacksVote = ({ state }: StateSeen): boolean => state?.serves === true && state.advances;
+  // Without a leader, nobody has anything to replicate.
+  const isFed = view.leader.state !== 'none';
+  const fallsBehind =
+    states.some(({ state }) => state?.advances === false && (isFed || state.is !== 'symptom')) &&
+    !isSetAside(view, node);
   return (
     OBSTACLES.find((each) => each === known(node).obstacle) ??
-    OBSTACLE_OF_STATE.find(([is]) => states.some(({ state }) => state?.is === is && !state.votes))?.[1] ??
+    (worst === 'stuck' && states.every(onlyLacksVote) ? 'passive' : worst) ??
     (fallsBehind ? 'behind' : undefined)
   );
 };

@@ -7,8 +7,11 @@ import type { System } from '#lib/systems/system.ts';
 import { code, page, table } from './markdown.ts';
 
 const tablesOf = ({ fields }: System): StateTable[] =>
-  Object.values(fields).flatMap(({ states = [] }) =>
-    [states].flat().flatMap((rule) => ('table' in rule ? [rule.table] : [])),
+  Object.values(fields).flatMap(({ states = [], peers = [] }) =>
+    [states, peers].flat().flatMap((rule) => {
+      if ('peers' in rule) return rule.fields.states?.table ?? [];
+      return 'table' in rule ? [rule.table] : [];
+    }),
   );
 
 const said = (id: string | undefined): string =>

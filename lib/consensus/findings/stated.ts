@@ -49,7 +49,13 @@ const cache = new WeakMap<Facts, readonly Statement[]>();
 const statementsOf = (facts: Facts, fault: StatedFault): Statement[] => {
   const all = cache.get(facts) ?? [...ofMembers(facts), ...ofWrites(facts)];
   cache.set(facts, all);
-  return all.filter((each) => each.fault === fault);
+  // A server that can't be unsealed, as one without data, also says that it is sealed.
+  const knowsBetter = ({ node }: Statement): boolean =>
+    fault === 'sealed' &&
+    (facts.ownReports ?? []).some(
+      (each) => each.node === node && each.states.some(({ state }) => state?.is === 'fault'),
+    );
+  return all.filter((each) => each.fault === fault && !knowsBetter(each));
 };
 
 const subjectsOf = (statements: readonly Statement[]): NodeId[] => [

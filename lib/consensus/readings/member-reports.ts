@@ -57,6 +57,17 @@ const withIndexes = (statements: readonly Statement[]): readonly Statement[] => 
   );
 };
 
+/** Adds the states of a member that only its peers know. */
+const withPeerStates = (statements: readonly Statement[]): readonly Statement[] => {
+  const told = statements.flatMap(({ peers }) => peers.filter(({ states }) => states !== undefined));
+  return statements.map((statement) => {
+    const states = told.find(({ id }) => id === statement.node)?.states;
+    return states === undefined
+      ? statement
+      : { ...statement, states: [...(statement.states ?? []), ...states] };
+  });
+};
+
 /** @param leader the last known leader */
 export const createMemberReports = (
   {
@@ -140,7 +151,7 @@ export const createMemberReports = (
         eligible,
       );
       const counted = eligible.counted.filter(({ node }) => counts(node));
-      return POLICIES[leadership].follow(withIndexes(counted), {
+      return POLICIES[leadership].follow(withPeerStates(withIndexes(counted)), {
         last: leader(),
         roleSince: (node) => said.get(node)?.roleSince ?? 0,
         reportedAt,

@@ -52,6 +52,7 @@ export const createReadings = (
         for (const errors of bad.values()) errors.delete(reading.endpoint);
       if (reading.error !== null) {
         put(bad, reading);
+        merged.delete(reading.node);
         return false;
       }
       const { node, endpoint, observedAt, sentAt } = reading;
@@ -63,11 +64,17 @@ export const createReadings = (
       merged.delete(node);
       return true;
     },
-    /** The latest values from all endpoints of a member, however old. */
+    /** The latest values from all endpoints of a member, however old. Only its states end when their endpoint fails. */
     known: (node: NodeId): Fields => {
       const before = merged.get(node);
       if (before !== undefined) return before;
-      const fields = mergedFields(inOrder(good, node));
+      const fields = mergedFields(
+        inOrder(good, node).map((reading) =>
+          reading.fields.states != null && bad.get(node)?.has(reading.endpoint) === true
+            ? { ...reading, fields: { ...reading.fields, states: null } }
+            : reading,
+        ),
+      );
       merged.set(node, fields);
       return fields;
     },

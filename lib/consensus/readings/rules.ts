@@ -1,6 +1,6 @@
 import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
 import type { DeclaredFields, FieldName, SeriesName } from '#lib/model/clusters/fields.ts';
-import { asHistogram, isMembers, isPeers } from '#lib/model/clusters/reading.ts';
+import { asHistogram, isMembers, isPeers, statesIn } from '#lib/model/clusters/reading.ts';
 import type {
   ConsumerGroupSeen,
   FieldValue,
@@ -117,6 +117,7 @@ export interface PeerRules {
   readonly rttMs?: Rule;
   readonly rtts?: Rule;
   readonly index?: Rule;
+  readonly states?: { readonly table: StateTable };
 }
 export interface MemberRules {
   readonly id: Rule;
@@ -227,6 +228,7 @@ const peersOf = (rule: Extract<AnyRule, { peers: unknown }>, scope: Scope): Fiel
       lastHeardMs: asMs(one(fields.lastHeardMs, inner)),
       rttMs: asMs(one(fields.rttMs, inner)),
       rtts: fields.rtts === undefined ? null : asHistogram(evaluate(fields.rtts, inner)),
+      ...(fields.states && { states: statesIn(evaluate(fields.states, inner)) }),
     };
     seen.push(fields.index === undefined ? peer : { ...peer, index: oneText(fields.index, inner) });
   }

@@ -134,6 +134,7 @@ const peersOf = (readings: readonly Reading[], resolve: (id: string) => NodeId):
         rttMs: before?.rttMs ?? peer.rttMs,
         rtts: before?.rtts ?? peer.rtts,
         index: before?.index ?? peer.index ?? null,
+        ...((before?.states ?? peer.states) && { states: before?.states ?? peer.states ?? [] }),
         observedAt: before?.observedAt ?? observedAt,
       });
     }

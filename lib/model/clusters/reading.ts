@@ -14,6 +14,8 @@ export interface PeerSeen {
   readonly rtts: Histogram | null;
   /** How much of the log it has, if it doesn't report that itself. */
   readonly index?: string | null;
+  /** Its states, if it doesn't know them itself. */
+  readonly states?: readonly StateSeen[];
 }
 
 /** An entry of a member list, with the system's own names. */

@@ -4,6 +4,7 @@ import type { Fields } from '#lib/model/clusters/fields.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
 import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { statesIn } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ClusterSnapshot } from '../view.ts';
@@ -48,6 +49,14 @@ const miscountOf = ({ cluster, outlook }: ClusterSnapshot, fields: Fields): OwnR
   return null;
 };
 
+/** A member that refuses to give its status may say why at another endpoint. */
+const faultsOf = (node: NodeId, fields: Fields): OwnReport[] => {
+  const states = statesIn(fields.states).filter(({ state }) => state?.is === 'fault');
+  return states.length === 0
+    ? []
+    : [{ node, states, lastError: null, isStandingStill: false, refusesClients: false, miscount: null }];
+};
+
 interface Remembered {
   /** When each thing that still holds was first seen. */
   readonly since: ReadonlyMap<string, Ms>;
@@ -55,7 +64,7 @@ interface Remembered {
   readonly refusedAt: Ms;
 }
 
-/** Follows what the members of a cluster report about themselves. @returns the report of each member with a current status */
+/** Follows what the members of a cluster report about themselves. @returns the report of each member that makes one */
 export const createOwnReports = () => {
   const remembered = new Map<NodeId, Remembered>();
 
@@ -75,8 +84,11 @@ export const createOwnReports = () => {
     const miscount = miscountOf(view, fields);
     return {
       node,
-      states: states.filter(({ words, state }) =>
-        hasLasted(words, state?.is === 'passing' || state?.is === 'symptom' ? PASSING_MS : 0),
+      // They share one wait, because a member that starts again and again stays in none of them for long.
+      states: states.filter(
+        ({ state }) =>
+          (state?.is !== 'passing' && state?.is !== 'symptom') ||
+          hasLasted(`passing ${state.votes}`, PASSING_MS),
       ),
       lastError: asWords(lastError ?? '') || null,
       isStandingStill: isBehind && hasLasted(`at ${appliedIndex}`, STILL_MS),
@@ -91,7 +103,8 @@ export const createOwnReports = () => {
       if (!nodes.includes(node) || view.liveness(node).state === 'down') remembered.delete(node);
     return nodes.flatMap((node) => {
       const stated = view.outlook.statedBy.get(node);
-      return stated === undefined ? [] : reportOf(stated, view, known(node));
+      if (stated !== undefined) return reportOf(stated, view, known(node));
+      return view.liveness(node).failure?.kind === 'answer' ? faultsOf(node, known(node)) : [];
     });
   };
 };

@@ -64,7 +64,10 @@ test('two asynchronous replicas can each take over alone', () => {
 });
 
 test('a replica whose watchdog has failed is never promoted', () => {
-  assert.equal(shown({ replica: { watchdog_failed: true } }), 'margin 0, no-spare, alarm, no, no');
+  assert.equal(
+    shown({ replica: { watchdog_failed: true } }),
+    'margin 0, no-spare, state-fault n2 n3, alarm, passive n2 n3, no, no',
+  );
 });
 
 test('with quorum commit, a successor needs the answers of those that may have the last commit', () => {

@@ -13,6 +13,7 @@ import {
   requiredIndexOf,
 } from './members.ts';
 import { rules } from './rules.ts';
+import { STATES } from './states.ts';
 
 /** Of `loop_wait` and `retry_timeout`. A member reads its store once in each loop. */
 const DEFAULT_SECONDS = 10;
@@ -22,7 +23,7 @@ const DEFAULT_SECONDS = 10;
  * which an isolated member keeps long after another one has taken over. While the new holder is being promoted, there is
  * no primary.
  */
-const leader: Rules<'positions' | 'receives' | 'storeContact' | 'storeContactAt'> = {
+const leader: Rules<'positions' | 'receives' | 'streaming' | 'storeContact' | 'storeContactAt'> = {
   memberId: { json: 'patroni.name' },
   groupId: { json: 'database_system_identifier' },
   nativeRole: { json: 'role' },
@@ -49,9 +50,7 @@ const leader: Rules<'positions' | 'receives' | 'storeContact' | 'storeContactAt'
     },
   ],
   obstacle: [
-    { json: 'state', map: { '~running|streaming': null }, mapDefault: 'behind' },
     { derive: (fields) => (fields.role === 'follower' && hasHungLoop(fields) ? 'passive' : null) },
-    { json: '[?role=replica].replication_state', map: { streaming: null }, mapDefault: 'behind' },
     {
       derive: ({ role, isTooFarBehind }) =>
         role === 'follower' && isTooFarBehind === true ? 'behind' : null,
@@ -68,6 +67,17 @@ const leader: Rules<'positions' | 'receives' | 'storeContact' | 'storeContactAt'
     { json: 'replication_state', map: { streaming: 'yes' }, mapDefault: 'unknown' },
     { json: 'patroni.version', map: { [String.raw`~2\..*|3\.0\.[0-3]`]: 'unknown' }, mapDefault: 'no' },
   ],
+  // Without a leader, no replica streams, and each may take over all the same.
+  streaming: [
+    { json: 'tags.nostream', map: { false: null }, mapDefault: 'streaming' },
+    { json: '[?role=replica][?cluster_unlocked!=true].replication_state' },
+    {
+      join: [{ json: '[?role=replica][?cluster_unlocked!=true].state' }, { field: 'receives' }],
+      map: { 'running no': 'none' },
+      mapDefault: null,
+    },
+  ],
+  states: { table: STATES },
   sources: { derive: ({ nativeRole }) => (nativeRole === 'standby_leader' ? ['standby_cluster'] : null) },
   runningSources: {
     derive: ({ receives, sources }) =>
@@ -219,6 +229,7 @@ export const patroni: System = {
     hasOwnLogin: true,
     addressOf: postgresAddressOf,
   },
+  commands: { requests: 'patronictl list', replication: 'patronictl list', election: 'patronictl list' },
   termKind: 'timeline',
   logUnit: 'byte',
   indexPerTerm: true,

@@ -124,13 +124,15 @@ test('the verdict says why nobody takes over', () => {
 });
 
 test('a stopped PostgreSQL isn’t blamed on the configuration store', () => {
-  const { sentence, why } = last(
-    play({ state: (member, tMs) => (member === 'n1' && tMs > 0 ? 'start failed' : 'running') }),
-  );
-  assert.deepEqual(
-    [sentence.code, why],
-    ['verdict.no-primary', { code: 'why.holder-stopped', params: { nodes: 'n1' } }],
-  );
+  for (const [state, cause] of [
+    ['stopped', 'why.holder-stopped'],
+    ['restart failed (start failed)', 'state.patroni.failed'],
+  ] as const) {
+    const { sentence, why } = last(
+      play({ state: (member, tMs) => (member === 'n1' && tMs > 0 ? state : 'running') }),
+    );
+    assert.deepEqual([sentence.code, why?.code, why?.params.nodes], ['verdict.no-primary', cause, 'n1']);
+  }
 });
 
 test('the REST API and PostgreSQL never get each other’s password', () => {

@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { explained } from '../testdata/explained.ts';
+import { responding } from '../testdata/responses.ts';
+import type { Simulation } from '../testdata/simulate.ts';
+
+import { patroni } from './patroni.ts';
+
+/** @param changed what member `i` adds to its status from the time 0 on */
+const shown = (changed: (i: number, tMs: number) => object, more: Partial<Simulation> = {}) => {
+  const bodies = responding((i, path, tMs) => {
+    if (path !== '/leader') return {};
+    return {
+      state: 'running',
+      timeline: 1,
+      patroni: { name: `n${i}`, version: '4.1.0' },
+      dcs_last_seen: Math.floor(tMs / 1000),
+      ...(i === 1
+        ? { role: 'primary', xlog: { location: 1 } }
+        : { role: 'replica', replication_state: 'streaming', xlog: { replayed_location: 1 } }),
+      ...(tMs >= 0 && changed(i, tMs)),
+    };
+  });
+  const respond: Simulation['respond'] = (member, target, tMs) => {
+    const reply = bodies(member, target, tMs);
+    return reply?.body?.includes('cluster_unlocked') === true ? { ...reply, status: 503 } : reply;
+  };
+  return explained(patroni, { port: 8008, endMs: 15_000, respond, ...more });
+};
+const ofReplica = (status: object) => shown((i) => (i === 3 ? status : {}));
+const UNLINKED = { replication_state: undefined };
+
+test('the pause explains why nobody replaces a stopped primary', () => {
+  const { level, said } = shown((i) => ({
+    pause: true,
+    cluster_unlocked: true,
+    ...(i === 1 ? { state: 'stopped' } : UNLINKED),
+  }));
+  assert.equal(level, 'lost');
+  assert.match(said, /^Patroni is paused.* n1 reports “pause: true; state: stopped”.* run patronictl resume/);
+});
+
+test('a paused cluster that works is only at risk, and no member is to blame', () => {
+  const { level, findings = [] } = shown(() => ({ pause: true }));
+  assert.deepEqual([level, findings.flatMap(({ subjects }) => subjects)], ['at-risk', []]);
+});
+
+test('tags and a pending restart are no fault', () => {
+  for (const status of [
+    { tags: { nofailover: 'yes', noloadbalance: true } },
+    { tags: { nostream: true }, replication_state: 'in archive recovery' },
+    { pending_restart: true },
+    { ...UNLINKED, patroni: { version: '3.0.2' } },
+  ])
+    assert.equal(ofReplica(status).level, 'healthy', JSON.stringify(status));
+});
+
+test('a paused replay is quoted', () => {
+  assert.match(ofReplica({ xlog: { replayed_location: 1, paused: true } }).said, /“xlog.paused: true”/);
+});
+
+test('a replica that doesn’t stream is named, but may replace a primary that has failed', () => {
+  const { said, quorum } = ofReplica(UNLINKED);
+  assert.match(said, /^n3 isn’t streaming from the primary/);
+  assert.equal(quorum?.margin.optimistic, 1);
+  assert.match(shown(() => UNLINKED, { killed: { n1: 0 } }).said, /^n1 has been down/);
+});
+
+test('a member that starts again and again is reported, although none of its states lasts', () => {
+  const state = (tMs: number): string => (tMs % 4000 < 2000 ? 'starting' : 'crashed');
+  assert.match(shown((i, tMs) => (i === 3 ? { state: state(tMs) } : {})).said, /n3 reports “state: /);
+});

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import { explained } from '../testdata/explained.ts';
 import { testRecordings } from '../testdata/recorded-tests.ts';
 import { responding } from '../testdata/responses.ts';
 import { simulate } from '../testdata/simulate.ts';
@@ -10,7 +11,7 @@ import { vault } from './vault.ts';
 
 testRecordings(vault, path.join(import.meta.dirname, 'testdata'), ['chart.sealed']);
 
-test('a server that was initialized as a cluster of its own has no vote', () => {
+test('a server that was initialized as a cluster of its own has no vote, and splits the cluster', () => {
   const respond = responding((i, _request, tMs) => {
     const isOwn = i === 3 && tMs >= 0;
     return {
@@ -22,8 +23,32 @@ test('a server that was initialized as a cluster of its own has no vote', () => 
   });
   const last = (killed: Record<string, number>) =>
     simulate(vault, { port: 8200, endMs: 15_000, killed, respond }).at(-1)?.cluster.status ?? assert.fail();
-  const { quorum, members } = last({});
+  const { quorum, members, findings = [] } = last({});
+  assert.deepEqual([findings[0]?.kind, findings[0]?.subjects], ['split', ['n1', 'n3']]);
   assert.match(members[2]?.readError ?? '', /of group new/);
   assert.equal(quorum?.margin.pessimistic, 0);
   assert.notEqual(last({ n1: 5000 }).leader?.node, 'n3');
+});
+
+test('only a server that has data is to be unsealed', () => {
+  const saidWith = (status: object, killed = {}): string =>
+    explained(vault, {
+      port: 8200,
+      endMs: 15_000,
+      killed,
+      respond: (member, target, tMs) => {
+        const json = (body: object) => ({ body: JSON.stringify(body) });
+        if (member !== 'n3' || tMs < 0) {
+          const leader = 'https://10.77.0.1:8201';
+          return json({ is_self: member === 'n1', leader_cluster_address: leader, raft_committed_index: 1 });
+        }
+        return 'url' in target && target.url.endsWith('/seal-status')
+          ? json({ sealed: true, initialized: true, ...status })
+          : { outcome: 'http-status', status: 503, error: 'it answered 503: it is sealed' };
+      },
+    }).said;
+  assert.match(saidWith({}), /^n3 is sealed.* run vault operator unseal/);
+  assert.match(saidWith({ initialized: false }), /^n3 isn’t initialized.* run vault operator raft join/);
+  assert.match(saidWith({ removed_from_cluster: true }), /^n3 was removed from the cluster/);
+  assert.match(saidWith({ initialized: false }, { n3: 7000 }), /^n3 has been down/);
 });

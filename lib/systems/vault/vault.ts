@@ -4,6 +4,7 @@ import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+import { HEALTH_STATES, SEAL_STATES } from './states.ts';
 
 /** Raft knows members by the address of their cluster port, without `https://`. */
 const HOST_PORT = '^https?://([^/]+)';
@@ -39,6 +40,7 @@ const leader: Rules = {
 const health: Rules<'clusterId'> = {
   clusterId: { json: 'cluster_id' },
   groupId: { field: 'clusterId' },
+  states: { table: HEALTH_STATES },
   // A performance secondary serves clients, and keeps its tokens to itself.
   sources: { strings: 'replication_dr_mode', match: '^(secondary)$', as: 'disaster recovery' },
   isPrimaryCluster: {
@@ -57,7 +59,10 @@ const health: Rules<'clusterId'> = {
 };
 
 /** Also a sealed server says so. */
-const seal: Rules = { quorate_vault_sealed: { json: 'sealed', map: { true: 1, false: 0 } } };
+const seal: Rules = {
+  quorate_vault_sealed: { json: 'sealed', map: { true: 1, false: 0 } },
+  states: { table: SEAL_STATES },
+};
 
 const configuration: Rules = {
   members: {
@@ -95,7 +100,8 @@ export const vault: System = {
     seal: {
       path: '/v1/sys/seal-status',
       parse: 'json',
-      intervalMs: 5000,
+      intervalMs: 2500,
+      calmMs: 5000,
       timeoutMs: 2000,
       okStatus: [200],
     },
@@ -112,6 +118,11 @@ export const vault: System = {
     },
   },
   clients: { writers: 'any', hasRead: true, write: 'own', needsRole: true },
+  commands: {
+    requests: 'vault status',
+    replication: 'vault operator raft autopilot state',
+    election: 'vault status',
+  },
   isProbedAtClientPort: true,
   liveness: 'health',
   fields: { leader, health, seal, configuration },

@@ -21,7 +21,8 @@ const hasOwnQuorum = (leader: Statement, all: readonly Statement[]): boolean => 
 };
 
 /**
- * The members that lead a cluster of their own beside `leader`. A deposed leader isn't one: it has no quorum.
+ * The members that lead a cluster of their own beside `leader`. A deposed leader isn't one: it has no quorum. If a
+ * leader lists no voters, as when its new cluster doesn't know our login, only another group id shows that.
  * @param own current statements of the group
  * @param foreign those with another group id
  * @param isElected whether leaders need a majority of the voters that they list
@@ -36,7 +37,7 @@ export const rivalsOf = (
   const all = [...own, ...foreign];
   return all
     .filter(({ node, role }) => role === 'leader' && node !== leader)
-    .filter((each) => (isElected ? hasOwnQuorum(each, all) : foreign.includes(each)))
+    .filter((each) => (isElected && each.voters !== null ? hasOwnQuorum(each, all) : foreign.includes(each)))
     .map(({ node }) => node);
 };
 

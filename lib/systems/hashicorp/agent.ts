@@ -1,6 +1,8 @@
 import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { agentStates } from './states.ts';
+
 /** Where the agents of one product have the parts that both report. */
 interface Paths {
   /** Numbers of the Raft library. */
@@ -36,6 +38,9 @@ export const agentRules = (at: Paths): Rules<'lastContactMs' | 'httpPort' | 'htt
     map: { Leader: 'leader', Follower: 'follower', Candidate: 'candidate' },
     mapDefault: 'unknown',
   },
+  states: { table: agentStates(at.raft, at.member) },
+  // The other voters in its own configuration. It is also 0 in a server without a vote.
+  votersCounted: { json: `${at.raft}.num_peers`, map: { 0: null }, scale: 1, plus: 1 },
   term: { json: `${at.raft}.term` },
   termText: { field: 'term' },
   commitIndex: { json: `${at.raft}.commit_index` },

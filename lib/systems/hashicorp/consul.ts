@@ -31,6 +31,11 @@ export const consul: System = {
     },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'consul info',
+    replication: 'consul operator raft list-peers -stale',
+    election: 'consul operator raft list-peers -stale',
+  },
   isProbedAtClientPort: true,
   liveness: 'agent',
   fields: {

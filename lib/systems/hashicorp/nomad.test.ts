@@ -3,6 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 
 import { checkOnce } from '../testdata/client-check.ts';
+import { explained } from '../testdata/explained.ts';
 import { testRecordings } from '../testdata/recorded-tests.ts';
 import { responding } from '../testdata/responses.ts';
 import { outcomeOf, scriptedServer } from '../testdata/scripted-server.ts';
@@ -25,11 +26,14 @@ test('the read fails at a server that can’t reach the leader', async (t) => {
 const ADDRESSES = [1, 2, 3].map((i) => `10.77.0.${i}:4647`);
 
 /** Servers whose token can't read the configuration. The first one leads. */
-const servers = (stateOf: (i: number, tMs: number) => { id?: string; raft?: object; peers?: string[] }) =>
+const servers = (
+  stateOf: (i: number, tMs: number) => { id?: string; raft?: object; peers?: string[]; scheduler?: object },
+) =>
   responding((i, request, tMs) => {
-    const { id = `id${i}`, raft, peers = ADDRESSES } = stateOf(i, tMs);
+    const { id = `id${i}`, raft, peers = ADDRESSES, scheduler } = stateOf(i, tMs);
     return {
       '/v1/status/peers': peers,
+      '/v1/operator/scheduler/configuration': scheduler && { SchedulerConfig: scheduler },
       '/v1/agent/self': {
         member: { Addr: `10.77.0.${i}`, Tags: { id, port: '4647' } },
         stats: {
@@ -70,4 +74,26 @@ test('a server that came back without its files is missed when autopilot removes
       })),
     ).size?.missing;
   assert.deepEqual([missingWith('new'), missingWith('id3')], [['n3'], []]);
+});
+
+test('a switch that stops jobs is an outage of that work until it is turned off', () => {
+  const shown = (name: string, endMs: number) =>
+    explained(nomad, {
+      port: 4646,
+      endMs,
+      respond: servers((_i, tMs) => ({ scheduler: { [name]: tMs > 0 && tMs < 30_000 } })),
+    });
+  const { findings = [], isOutage, said } = shown('PauseEvalBroker', 29_000);
+  assert.deepEqual([findings[0]?.kind, isOutage], ['state-stops-work', true]);
+  assert.match(said, /^The evaluation broker is paused, so no job is scheduled.* -pause-eval-broker=false/);
+  assert.match(shown('RejectJobRegistration', 29_000).said, /-reject-job-registration=false/);
+  assert.equal(shown('PauseEvalBroker', 40_000).level, 'healthy');
+});
+
+test('a server whose own configuration has fewer voters is named', () => {
+  const respond = servers((i) => ({ raft: { num_peers: i === 3 ? '1' : '2' } }));
+  assert.match(
+    explained(nomad, { port: 4646, endMs: 35_000, respond }).said,
+    /^n3 counts 2 members where Quorate sees 3/,
+  );
 });

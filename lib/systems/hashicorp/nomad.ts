@@ -3,6 +3,7 @@ import type { System } from '../system.ts';
 
 import { agentRules, configurationRules, peersRules } from './agent.ts';
 import { nomadRules } from './rules.ts';
+import { SCHEDULER_STATES } from './states.ts';
 
 const SELDOM = { parse: 'json', intervalMs: 5000, timeoutMs: 2000, okStatus: [200] } as const;
 const ELECTION_TIMEOUT_MS = 1000;
@@ -24,8 +25,21 @@ export const nomad: System<'raftServers'> = {
     // Each server has its own copy, so that it responds without a leader. With ACLs, only a management token may read it.
     configuration: { ...SELDOM, path: '/v1/operator/raft/configuration?stale', optional: true },
     peers: { ...SELDOM, path: '/v1/status/peers?stale' },
+    scheduler: {
+      ...SELDOM,
+      path: '/v1/operator/scheduler/configuration?stale',
+      // A short pause must be seen to end before it raises an alert.
+      intervalMs: 8000,
+      ofCluster: true,
+      optional: true,
+    },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'nomad agent-info',
+    replication: 'nomad operator raft list-peers -stale',
+    election: 'nomad operator raft list-peers -stale',
+  },
   isProbedAtClientPort: true,
   liveness: 'agent',
   fields: {
@@ -45,6 +59,7 @@ export const nomad: System<'raftServers'> = {
     // Without the region, which is the last part.
     configuration: configurationRules({ json: 'Node', capture: String.raw`^(.+)\.[^.]+$` }),
     peers: peersRules,
+    scheduler: { states: { table: SCHEDULER_STATES } },
   },
   termKind: 'term',
   leadership: 'named',

@@ -4,6 +4,7 @@ import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+import { lastErrorIn, LOCK_STATES, STATUS_STATES } from './states.ts';
 
 const LAST_WRITE = 'quorate_mongodb_last_write_timestamp_seconds';
 
@@ -40,7 +41,7 @@ const hello: Rules = {
     scale: 1e-3,
   },
   writtenAt: { field: LAST_WRITE, scale: 1000 },
-  // It names the primary also during its initial sync, a recovery or a rollback.
+  // It names the primary also during its initial sync, a recovery or a rollback. Which of them is told only to a user.
   obstacle: {
     derive: ({ role, nativeRole }) => (role === 'follower' && nativeRole === null ? 'behind' : null),
   },
@@ -88,6 +89,8 @@ const UNFLUSHED_MS = 4000;
 
 /** Response to `replSetGetStatus`: whom this member hears, and whether its writes reach its disk. */
 const status: Rules<'appliedAt' | 'durableAt' | 'unflushedSince'> = {
+  states: { table: STATUS_STATES },
+  votersCounted: { json: 'votingMembersCount' },
   appliedAt: { json: 'optimes.lastAppliedWallTime' },
   // Zero in a member without a journal.
   durableAt: { json: 'optimes.lastDurableWallTime', map: { 0: null } },
@@ -104,6 +107,7 @@ const status: Rules<'appliedAt' | 'durableAt' | 'unflushedSince'> = {
         ? 'its journal doesn’t reach the disk'
         : null,
   },
+  lastError: [{ field: 'storageError' }, { derive: (_fields, _before, body) => lastErrorIn(body) }],
   peers: {
     peers: { json: 'members[?self!=true]' },
     fields: {
@@ -143,11 +147,21 @@ export const mongodb: System = {
     },
     hosts: { ...SELDOM, protocol: 'mongodb', request: 'hello' },
     status: { ...SELDOM, protocol: 'mongodb', request: 'replSetGetStatus', needsLogin: true, optional: true },
+    // A short lock must be seen to end before it raises an alert.
+    lock: {
+      ...SELDOM,
+      protocol: 'mongodb',
+      request: 'currentOp',
+      intervalMs: 8000,
+      needsLogin: true,
+      optional: true,
+    },
   },
   clients: { writers: 'leader', roleWithoutWrites: 'arbiter', hasRead: true, write: 'own' },
+  commands: { requests: 'db.currentOp()', replication: 'rs.status()', election: 'rs.status()' },
   isProbedAtClientPort: true,
   liveness: 'hello',
-  fields: { hello, config, hosts, status },
+  fields: { hello, config, hosts, status, lock: { states: { table: LOCK_STATES } } },
   termKind: 'term',
   leadership: 'remembered',
   electionTimeoutMs: 10_000,

@@ -7,7 +7,10 @@ import type { SessionKind } from '#lib/probes/session-probe.ts';
 import { connectMongo, MongoError } from './connection.ts';
 
 /** A command that only reads. Its reply is converted to JSON. */
-export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus';
+export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus' | 'currentOp';
+
+/** Asks for no operation, and so needs no permission. The reply still says whether the server is locked. */
+const NO_OPERATIONS = { $ownOps: true, opid: -1 };
 
 const UNAUTHORIZED = 401;
 
@@ -37,7 +40,7 @@ export const createMongoProber = (target: WireTarget<MongoCommand>, options: Pro
           onSocket,
         );
         return {
-          read: () => run({ [command]: 1, $db: 'admin' }),
+          read: () => run({ [command]: 1, ...(command === 'currentOp' && NO_OPERATIONS), $db: 'admin' }),
           onClose: (closed) => void socket.once('close', closed),
         };
       },

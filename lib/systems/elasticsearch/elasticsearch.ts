@@ -7,6 +7,7 @@ import { master, MASTER_PATH } from './master.ts';
 import { blocks, BLOCKS_PATH, settings, SETTINGS_PATH, shardLimit } from './refusals.ts';
 import { rules } from './rules.ts';
 import { shards, SHARDS_PATH } from './shards.ts';
+import { BLOCK_STATES, HELD_BACK_STATES } from './states.ts';
 
 /** The node's own id, which the cluster state doesn't tell. */
 const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' } };
@@ -31,9 +32,11 @@ const state: Rules = {
   term: { json: 'metadata.cluster_coordination.term' },
   termText: { field: 'term' },
   voters: { strings: 'metadata.cluster_coordination.last_committed_config[*]' },
-  // Block 2 is `cluster.no_master_block`. By default, it includes writes in Elasticsearch, but not in OpenSearch.
+  states: { table: BLOCK_STATES },
+  // Block 1 lasts until the cluster has recovered its state. Block 2 is `cluster.no_master_block`. By default, it includes writes in Elasticsearch, but not in OpenSearch.
   refusal: [
     { strings: 'blocks.global.2.levels[*]', match: '^(write)$', as: 'leaderless' },
+    { strings: 'blocks.global.1.levels[*]', match: '^(write)$', as: 'loading' },
     { strings: 'blocks.global[*].levels[*]', match: '^(write)$', as: 'blocked' },
   ],
 };
@@ -99,6 +102,11 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     settings: { ...OF_THE_MASTER, path: SETTINGS_PATH },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'GET _nodes/hot_threads',
+    replication: 'GET _cluster/allocation/explain',
+    election: 'GET _cluster/state/nodes?local=true',
+  },
   isProbedAtClientPort: true,
   liveness: 'alive',
   fields: {
@@ -113,6 +121,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
       // A node that is cut off finds all shards missing.
       masterStatus: { derive: ({ status }, { role }) => (role === 'leader' ? (status ?? null) : null) },
       alarms: { field: 'masterStatus', map: { red: 'missing primary shards' }, mapDefault: null },
+      states: { table: HELD_BACK_STATES },
       dataNodes: { json: 'number_of_data_nodes' },
       refusal: [{ field: 'masterStatus', map: { red: 'shard' }, mapDefault: null }, shardLimit],
       quorate_elasticsearch_health_status: {

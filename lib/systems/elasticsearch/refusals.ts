@@ -3,6 +3,7 @@ import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 import { OWN_INDEX } from './own-index.ts';
+import { ALLOCATION, SETTING_STATES } from './states.ts';
 
 /**
  * An index gets block 12 when one of its nodes passes the flood stage. OpenSearch sets block 10 when all disks have passed the
@@ -28,10 +29,18 @@ export const blocks: Rules = {
 const LIMIT = 'cluster.max_shards_per_node';
 
 /** What a node's own file sets is among the defaults. */
-export const SETTINGS_PATH = `/_cluster/settings?include_defaults=true&filter_path=*.${LIMIT}`;
+export const SETTINGS_PATH = `/_cluster/settings?include_defaults=true&filter_path=*.${LIMIT},*.${ALLOCATION}`;
 
-export const settings: Rules<'shardsPerNode'> = {
-  shardsPerNode: ['transient', 'persistent', 'defaults'].map((layer) => ({ json: `${layer}.${LIMIT}` })),
+const setting = (name: string): Rule[] =>
+  ['transient', 'persistent', 'defaults'].map((layer) => ({ json: `${layer}.${name}` }));
+
+export const settings: Rules<'shardsPerNode' | 'allocationAsSet' | 'allocation'> = {
+  shardsPerNode: setting(LIMIT),
+  allocationAsSet: setting(ALLOCATION),
+  allocation: {
+    derive: ({ allocationAsSet: text }) => (typeof text === 'string' ? text.toLowerCase() : null),
+  },
+  states: { table: SETTING_STATES },
 };
 
 /** By default, an index has one shard with one replica. */

@@ -3,6 +3,10 @@ import { z } from 'zod';
 import type { Body, Rules } from '#lib/consensus/readings/rules.ts';
 import type { GroupSeen } from '#lib/model/clusters/reading.ts';
 
+import { SHARD_STATES } from './states.ts';
+import { unassignedIn } from './unassigned.ts';
+import type { Shard } from './unassigned.ts';
+
 const CopySchema = z.object({
   state: z.string(),
   primary: z.boolean(),
@@ -17,7 +21,7 @@ const CopySchema = z.object({
     })
     .optional(),
 });
-type Copy = z.infer<typeof CopySchema>;
+export type Copy = z.infer<typeof CopySchema>;
 
 /** `filter_path` leaves out what is empty. */
 const StateSchema = z.object({
@@ -89,17 +93,15 @@ const groupOf = (id: string, copies: readonly Copy[]): GroupSeen => {
   };
 };
 
-const groupsIn = ({ nodes, routing_table: { indices } }: State): GroupSeen[] => {
+const shardsIn = ({ nodes, routing_table: { indices } }: State): Shard[] => {
   const isAlone = Object.keys(nodes).length === 1;
   return Object.entries(indices).flatMap(([index, { shards }]) =>
     Object.entries(shards)
       .filter(([, copies]) => !copies.some(isNewPrimary))
-      .map(([number, copies]) =>
-        groupOf(
-          `${index}[${number}]`,
-          copies.filter((copy) => !isExtra(copy, isAlone)),
-        ),
-      ),
+      .map(([number, copies]): Shard => [
+        `${index}[${number}]`,
+        copies.filter((copy) => !isExtra(copy, isAlone)),
+      ]),
   );
 };
 
@@ -123,11 +125,15 @@ const limitedIn = ({ nodes, blocks, routing_table: { indices } }: State) => {
   };
 };
 
-const summarize = (state: State) => ({
-  groups: groupsIn(state),
-  indexCount: Object.keys(state.routing_table.indices).length,
-  ...limitedIn(state),
-});
+const summarize = (state: State) => {
+  const all = shardsIn(state);
+  return {
+    groups: all.map(([id, copies]) => groupOf(id, copies)),
+    ...unassignedIn(all),
+    indexCount: Object.keys(state.routing_table.indices).length,
+    ...limitedIn(state),
+  };
+};
 type Summary = ReturnType<typeof summarize>;
 
 const summaries = new WeakMap<Body, Summary | null>();
@@ -156,4 +162,8 @@ export const shards: Rules<ShardFields> = {
   openShards: part('openShards'),
   frozenNodes: part('frozenNodes'),
   awayNodes: part('awayNodes'),
+  isGivenUp: part('isGivenUp'),
+  heldBackBy: part('heldBackBy'),
+  states: { table: SHARD_STATES },
+  lastError: part('lastError'),
 };

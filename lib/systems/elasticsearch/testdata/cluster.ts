@@ -17,6 +17,9 @@ export interface SearchCluster {
   readonly blocked?: Readonly<Record<string, number>>;
   readonly blocksCreation?: true;
   readonly shardsPerNode?: number;
+  readonly allocation?: string;
+  /** By id. */
+  readonly globalBlocks?: object;
 }
 
 export const unassigned = (info: object = { reason: 'INDEX_CREATED' }): Copy => ({ state: 'UNASSIGNED', node: null, unassigned_info: info });
@@ -31,7 +34,7 @@ const copyOf = (copy: Copy, i: number): object => ({ primary: i === 0, ...(typeo
 export const searchCluster =
   (at: (tMs: Ms) => SearchCluster): Respond =>
   (i, path, tMs) => {
-    const { indices, nodes = 3, master = 1, cutOff, frozenNode, blocked = {}, blocksCreation, shardsPerNode = 1000 } = at(tMs);
+    const { indices, nodes = 3, master = 1, cutOff, frozenNode, blocked = {}, blocksCreation, shardsPerNode = 1000, allocation = 'all', globalBlocks } = at(tMs);
     const ids = Array.from({ length: nodes }, (_, n) => `id${n + 1}`);
     const state = { master_node: `id${master}` };
     const blocksWith = (...wanted: number[]): object =>
@@ -39,9 +42,9 @@ export const searchCluster =
     if (path.includes('/_master/')) return { _nodes: { total: 1, successful: Number(i !== cutOff) } };
     if (path.startsWith('/_nodes')) return { nodes: { [`id${i}`]: {} } };
     if (path === '/_cluster/health') return { status: 'green', number_of_data_nodes: nodes };
-    if (path === '/_cluster/settings') return { defaults: { cluster: { max_shards_per_node: String(shardsPerNode) } } };
+    if (path === '/_cluster/settings') return { defaults: { cluster: { max_shards_per_node: String(shardsPerNode), routing: { allocation: { enable: allocation } } } } };
     if (path.endsWith(',blocks')) return { ...state, blocks: { indices: blocksWith(12), global: blocksCreation && { 10: { retryable: false } } } };
-    if (!path.endsWith('routing_table')) return { ...state, metadata: { cluster_coordination: { term: master, last_committed_config: ids.slice(0, 3) } } };
+    if (!path.endsWith('routing_table')) return { ...state, blocks: { global: globalBlocks }, metadata: { cluster_coordination: { term: master, last_committed_config: ids.slice(0, 3) } } };
     return (
       indices && {
         ...state,

@@ -5,6 +5,7 @@ import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
+import { BROKER_STATES } from './states.ts';
 
 /**
  * What a node knows itself: see `requests.ts`. Controllers elect a leader among themselves. Brokers replicate the
@@ -41,6 +42,7 @@ const member: Rules = {
 };
 
 const members: Rules = {
+  peers: { peers: { json: 'fenced[*]' }, fields: { id: { json: 'id' }, states: { table: BROKER_STATES } } },
   clientAddresses: { strings: 'clientAddresses[*]' },
   members: {
     members: 'members[*]',
@@ -139,6 +141,11 @@ export const kafka: System = {
   fields: { member, members, partitions: { ...partitions, ...replicaSets }, elections, consumers },
   groups: 'partition',
   clients: { writers: 'each', hasRead: true, write: 'own', addressOf: listedAddressOf },
+  commands: {
+    requests: 'kafka-topics.sh --describe --under-min-isr-partitions',
+    replication: 'kafka-topics.sh --describe --under-replicated-partitions',
+    election: 'kafka-metadata-quorum.sh describe --status',
+  },
   termKind: 'epoch',
   leadership: 'controllers',
   // Followers elect a new leader if they can't fetch for `controller.quorum.fetch.timeout.ms`: 2 s by default.

@@ -204,6 +204,7 @@ export const createKafkaReader = (
     const others = all.filter(({ brokerId }) => voters.every(({ id }) => id !== String(brokerId)));
     return {
       clusterId,
+      fenced: all.flatMap(({ brokerId, isFenced }) => (isFenced ? { id: String(brokerId), isFenced } : [])),
       clientAddresses: all
         .filter(({ isFenced }) => !isFenced)
         .map((broker) => {

@@ -2,6 +2,7 @@ import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { ClientEvidence } from '../clients/client-checks.ts';
@@ -40,8 +41,9 @@ const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): Me
     states.some(({ state }) => state?.is === is && !state.votes),
   )?.[1];
   const onlyLacksVote = ({ state }: StateSeen): boolean => state?.serves === true && state.advances;
-  // Without a leader, nobody has anything to replicate.
-  const isFed = view.leader.state !== 'none';
+  // While a leader is missing, nobody has anything to replicate.
+  const isFed =
+    view.leader.state !== 'none' || !view.hasQuorum || QUORUM[view.writes.quorum.rule].hasLeader !== 'always';
   const fallsBehind =
     states.some(({ state }) => state?.advances === false && (isFed || state.is !== 'symptom')) &&
     !isSetAside(view, node);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { explained } from '../testdata/explained.ts';
+import { lastShown } from '../testdata/last-shown.ts';
 import { responding } from '../testdata/responses.ts';
 
 import { elasticsearch } from './elasticsearch.ts';
@@ -9,7 +9,7 @@ import { leftWith, searchCluster, unassigned } from './testdata/cluster.ts';
 import type { SearchCluster } from './testdata/cluster.ts';
 
 const shown = (cluster: SearchCluster) =>
-  explained(elasticsearch, { port: 9200, endMs: 25_000, respond: responding(searchCluster(() => cluster)) });
+  lastShown(elasticsearch, { port: 9200, endMs: 25_000, respond: responding(searchCluster(() => cluster)) });
 
 test('limited allocation is the cause only once a copy waits for a node that is back', () => {
   const withCopy = (copy: number | object, allocation = 'PRIMARIES') =>

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 
 import { checkOnce } from '../testdata/client-check.ts';
-import { explained } from '../testdata/explained.ts';
+import { lastShown } from '../testdata/last-shown.ts';
 import { testRecordings } from '../testdata/recorded-tests.ts';
 import { responding } from '../testdata/responses.ts';
 import { outcomeOf, scriptedServer } from '../testdata/scripted-server.ts';
@@ -78,7 +78,7 @@ test('a server that came back without its files is missed when autopilot removes
 
 test('a switch that stops jobs is an outage of that work until it is turned off', () => {
   const shown = (name: string, endMs: number) =>
-    explained(nomad, {
+    lastShown(nomad, {
       port: 4646,
       endMs,
       respond: servers((_i, tMs) => ({ scheduler: { [name]: tMs > 0 && tMs < 30_000 } })),
@@ -93,7 +93,7 @@ test('a switch that stops jobs is an outage of that work until it is turned off'
 test('a server whose own configuration has fewer voters is named', () => {
   const respond = servers((i) => ({ raft: { num_peers: i === 3 ? '1' : '2' } }));
   assert.match(
-    explained(nomad, { port: 4646, endMs: 35_000, respond }).said,
+    lastShown(nomad, { port: 4646, endMs: 35_000, respond }).said,
     /^n3 counts 2 members where Quorate sees 3/,
   );
 });

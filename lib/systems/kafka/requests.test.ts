@@ -143,6 +143,7 @@ test('a broker lists the controllers and all brokers, even those out of service'
   });
   assert.deepEqual(said, {
     clusterId: 'c',
+    fenced: [{ id: '5', isFenced: true }],
     clientAddresses: ['10.0.0.3:9092 10.0.0.3:9093 3', '[fd00::4]:9092 [fd00::4]:9092 4'],
     members: [
       ...[1, 2, 3].map((id) => entry(id, true, `10.0.0.${id}:9093`)),

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { explained } from '../testdata/explained.ts';
+import { lastShown } from '../testdata/last-shown.ts';
 import { responding } from '../testdata/responses.ts';
 
 import { kafka } from './kafka.ts';
 
 test('a broker that runs, but that the others list as fenced, is named', () => {
   const shown = (killed: Record<string, number>) =>
-    explained(kafka, {
+    lastShown(kafka, {
       port: 9092,
       members: 5,
       endMs: 20_000,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { explained } from '../testdata/explained.ts';
+import { lastShown } from '../testdata/last-shown.ts';
 import { responding } from '../testdata/responses.ts';
 
 import { mongodb } from './mongodb.ts';
@@ -15,7 +15,7 @@ interface Story {
 }
 
 const shown = ({ locked, own, status }: Story) =>
-  explained(mongodb, {
+  lastShown(mongodb, {
     port: 27_017,
     endMs: 30_000,
     settings: { basic_auth: { username: 'quorate', password: 'secret' } },

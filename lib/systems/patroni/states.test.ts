@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { explained } from '../testdata/explained.ts';
+import { lastShown } from '../testdata/last-shown.ts';
 import { responding } from '../testdata/responses.ts';
 import type { Simulation } from '../testdata/simulate.ts';
 
@@ -26,7 +26,7 @@ const shown = (changed: (i: number, tMs: number) => object, more: Partial<Simula
     const reply = bodies(member, target, tMs);
     return reply?.body?.includes('cluster_unlocked') === true ? { ...reply, status: 503 } : reply;
   };
-  return explained(patroni, { port: 8008, endMs: 15_000, respond, ...more });
+  return lastShown(patroni, { port: 8008, endMs: 15_000, respond, ...more });
 };
 const ofReplica = (status: object) => shown((i) => (i === 3 ? status : {}));
 const UNLINKED = { replication_state: undefined };

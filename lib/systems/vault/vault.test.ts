@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { explained } from '../testdata/explained.ts';
+import { lastShown } from '../testdata/last-shown.ts';
 import { testRecordings } from '../testdata/recorded-tests.ts';
 import { responding } from '../testdata/responses.ts';
 import { simulate } from '../testdata/simulate.ts';
@@ -32,7 +32,7 @@ test('a server that was initialized as a cluster of its own has no vote, and spl
 
 test('only a server that has data is to be unsealed', () => {
   const saidWith = (status: object, killed = {}): string =>
-    explained(vault, {
+    lastShown(vault, {
       port: 8200,
       endMs: 15_000,
       killed,

@@ -294,6 +294,7 @@ test('Galera: only synced nodes count, and an arbitrator is assumed to stay', ()
       view: 3,
       size: 3,
       state: states[i - 1],
+      states: { wsrep_local_state_comment: states[i - 1] },
       members: states.map((_, n) => `n${n + 1}`),
     });
   check('galera', 3, galera('Synced', 'Synced', 'Joined'), {

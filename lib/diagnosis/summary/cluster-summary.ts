@@ -36,6 +36,10 @@ export const currentDiagnosis = (cluster: ClusterStatus, nodeOf: NodeLookup): Di
 export const placeCauseOf = (cluster: ClusterStatus): Text | null =>
   findingsIn(cluster)[0]?.kind === 'place-silent' ? (detailOf(cluster) ?? cluster.sentence) : null;
 
+/** A symptom that a member reports says what is wrong, but another cause may say what to do. */
+const isBareState = (cause: ShownFinding): boolean =>
+  cause.state !== undefined && isSymptom(cause) && isUnexplained(cause);
+
 /** The step for the best evidence: what the system itself says, then the diagnosis, and last the bare symptoms. */
 const nextStep = (
   cluster: ClusterStatus,
@@ -64,6 +68,7 @@ const nextStep = (
     diagnosis?.next,
     only !== undefined && second === undefined ? ownCause(only, [cluster]).next : null,
     ...(stopsWrites(effectOf(cluster)) ? [] : stepsFor(logins)),
+    ...stepsFor(causes.filter((cause) => !isBareState(cause))),
     ...stepsFor(causes),
     ...stepsFor(findings),
   ];

@@ -49,17 +49,22 @@ const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all
 /** Whether the members that fail their checks are those that clients need. */
 const requestFault = ({
   clients,
-  view: { leader },
+  view: { leader, writes },
   cluster,
   liveness,
 }: ReportedFacts): Shown<'all-fail' | 'some-fail'> => {
   if (clients === undefined) return null;
-  const { failing, members, writers } = clients;
+  const { writers } = clients;
+  // Clients can do without the replica of a shard.
+  const isNeeded = ([node]: readonly [NodeId, Checked]): boolean =>
+    writes.rules.shards?.some(({ writer }) => writer === node) ?? true;
+  const failing = new Map([...clients.failing].filter(isNeeded));
+  const members = [...clients.members].filter(isNeeded);
   const failure = failing.get(leader.node ?? '') ?? failing.values().next().value;
   if (failure === undefined) return null;
   const evidence = { ...errorOf(failure), subjects: [...failing.keys()] };
   if (writers === 'leader') return failing.has(leader.node ?? '') ? ['all-fail', evidence] : null;
-  const isAnyServing = [...members].some(([node, { outcome }]) => outcome === 'ok' && !failing.has(node));
+  const isAnyServing = members.some(([node, { outcome }]) => outcome === 'ok' && !failing.has(node));
   if (writers === 'each') return [isAnyServing ? 'some-fail' : 'all-fail', evidence];
   const running = cluster.members.filter(({ node }) => liveness(node).state !== 'down');
   return isAnyServing || 2 * failing.size <= running.length ? null : ['all-fail', evidence];

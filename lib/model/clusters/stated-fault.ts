@@ -19,7 +19,7 @@ const STATED_FAULTS = {
   // Limits "for" a role or a database, and Node's `EMFILE`, are about Quorate itself.
   'connection-limit': {
     pattern:
-      /too many connections(?! for)|too many clients|max number of clients|remaining connection slots|(?<!EMFILE: )too many open files/i,
+      /too many connections(?! for)|too many clients|max number of clients|(?:max_connections|node connection limit \(\d+\)) is reached|remaining connection slots|(?<!EMFILE: )too many open files/i,
     words: 'too many connections or open files',
   },
 } as const;

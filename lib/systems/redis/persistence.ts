@@ -1,13 +1,10 @@
 import type { Rules, Scope } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
-import type { Ms } from '#lib/model/time.ts';
+import { LOSS_REPORTED_MS } from '#lib/model/clusters/data-loss.ts';
 
 import { numberOf, SETTING } from './writes.ts';
 
 type Fields = Scope['fields'];
-
-/** How long the alert about a loss lasts. */
-const REPORTED_MS: Ms = 900_000;
 
 /** What a master had when it was last read. That is kept while it loads its data. */
 const held = (name: string) => ({
@@ -64,7 +61,7 @@ export const persistence = {
   },
   quorate_redis_data_lost: {
     derive: ({ dataLostAt, observedAt }) =>
-      typeof dataLostAt === 'number' ? Number(Number(observedAt) - dataLostAt < REPORTED_MS) : null,
+      typeof dataLostAt === 'number' ? Number(Number(observedAt) - dataLostAt < LOSS_REPORTED_MS) : null,
   },
 } as const satisfies Rules<
   | 'replicas'

@@ -8,9 +8,11 @@ import type { System } from '../system.ts';
 
 import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
 import type { ClusterNode } from './cluster-nodes.ts';
+import { connections } from './connections.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { login, REJECTED } from './redis.ts';
 import { rules } from './rules.ts';
+import { CLUSTER_STATES } from './states.ts';
 import { SECTIONS, SETTING, setting, writes } from './writes.ts';
 
 const SLOTS = 16_384;
@@ -29,7 +31,7 @@ const ofNodes = <Value extends FieldValue>(read: (nodes: readonly ClusterNode[])
 });
 
 /** Replies to `INFO`, `CLUSTER INFO` and `CLUSTER NODES`. Masters only lead their shards, so all nodes are peers. */
-const status: Rules<'lines'> = {
+const status: Rules<'lines' | 'ownFlags'> = {
   lines: { strings: '^([0-9a-f]{40} .+)$' },
   memberId: { text: '^([0-9a-f]{40}) \\S+ myself' },
   role: { field: 'memberId', map: { '~.*': 'peer' } },
@@ -40,6 +42,7 @@ const status: Rules<'lines'> = {
   ],
   quorate_redis_master_link_up: { text: '^master_link_status:(\\w+)$', map: { up: 1, down: 0 } },
   members: ofNodes(membersOf),
+  membersCounted: ofNodes((nodes) => nodes.length),
   peers: ofNodes(peersOf),
   groups: ofNodes(groupsOf),
   shards: ofNodes((nodes) =>
@@ -52,6 +55,9 @@ const status: Rules<'lines'> = {
   shardsEpoch: ofNodes((nodes) => Math.max(0, ...shardsOf(nodes).map(([{ epoch }]) => epoch))),
   ...writes,
   ...persistence,
+  ...connections,
+  ownFlags: { text: '^[0-9a-f]{40} \\S+ (myself\\S*)' },
+  states: { table: CLUSTER_STATES },
   refusal: [
     { text: '^cluster_state:(fail)$', map: { fail: 'clusterdown' } },
     writes.refusal,
@@ -94,7 +100,7 @@ export const redisCluster: System = {
     setting: { ...SETTING, login },
     saving: { ...SAVING, login },
   },
-  clients: { writers: 'each', write: 'own' },
+  clients: { writers: 'each', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'status',
   fields: { status, setting, saving },
@@ -104,4 +110,9 @@ export const redisCluster: System = {
   electionTimeoutMs: 2000,
   // By default, nodes ping each other at least every 7.5 s, and wait 15 s for the reply (`cluster-node-timeout`).
   peerSilenceMs: 25_000,
+  commands: {
+    requests: 'redis-cli CLIENT LIST',
+    replication: 'redis-cli INFO replication',
+    election: 'redis-cli CLUSTER NODES',
+  },
 };

@@ -3,14 +3,16 @@ import type { MemberRules, PeerRules, Rule, Rules } from '#lib/consensus/reading
 import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { connections } from './connections.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { rules } from './rules.ts';
+import { INFO_STATES, SENTINEL_STATES } from './states.ts';
 import { SECTIONS, SETTING, setting, writes } from './writes.ts';
 
 /** Replies that turn us away. */
 export const REJECTED: readonly Rule[] = [
   { text: '^-(WRONGPASS .*)$(?=[^]*^-NOAUTH )' },
-  { text: '^-((?:NOAUTH|NOPERM) .*|DENIED [^.]*)' },
+  { text: '^-((?:NOAUTH|NOPERM) .*|(?:DENIED|BUSY) [^.]*|ERR max number of clients.*)' },
 ];
 
 /**
@@ -43,6 +45,8 @@ const info: Rules<'group' | 'neverLinked'> = {
   isPrimaryCluster: { field: 'role', map: { leader: true }, mapDefault: null },
   ...writes,
   ...persistence,
+  ...connections,
+  states: { table: INFO_STATES },
   groups: { strings: '^master\\d+:name=([^,]+),' },
   group: [
     { text: '^master\\d+:name=({cluster}),' },
@@ -87,7 +91,7 @@ const heard = (id: Rule, proof: string): PeerRules => ({
  * What a sentinel tells clients about the master, and since which failover: the configuration epoch. While it is failing
  * over, only `GET-MASTER-ADDR-BY-NAME` returns the new address.
  */
-const appointment: Rules = {
+const appointment: Rules<'masterFlags'> = {
   memberId: { json: OWN_ID },
   term: { json: `${MASTER}[pairs].config-epoch` },
   termText: { field: 'term' },
@@ -95,9 +99,12 @@ const appointment: Rules = {
   nativeRole: { field: 'role' },
   leader: { host: { json: `${ADDRESS}[0]` }, port: { json: `${ADDRESS}[1]` } },
   votesNeeded: { json: `${MASTER}[pairs].quorum`, scale: 1 },
+  votersCounted: { json: `${MASTER}[pairs].num-other-sentinels`, scale: 1, plus: 1 },
+  masterFlags: { json: `${MASTER}[pairs].flags` },
+  states: { table: SENTINEL_STATES },
   // Whether enough sentinels agree that it is down.
   quorate_redis_master_objectively_down: {
-    json: `${MASTER}[pairs].flags`,
+    field: 'masterFlags',
     map: { '~.*\\bo_down\\b.*': 1 },
     mapDefault: 0,
   },
@@ -165,6 +172,7 @@ export const redis: System = {
   },
   clients: {
     writers: 'leader',
+    hasRead: true,
     write: 'own',
     addressOf: (probed, { group }) => (group == null ? probed : null),
   },
@@ -177,4 +185,9 @@ export const redis: System = {
   leadership: 'appointed',
   electionTimeoutMs: 2000,
   peerSilenceMs: 5000,
+  commands: {
+    requests: 'redis-cli CLIENT LIST',
+    replication: 'redis-cli INFO replication',
+    election: 'redis-cli -p 26379 SENTINEL MASTERS',
+  },
 };

@@ -3,9 +3,9 @@ import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 type Fields = Scope['fields'];
 
-/** The sections of `INFO` that the rules below and those of `persistence` read. Redis 6.2 takes one at a time. */
+/** The sections of `INFO` that the rules of a status read. Redis 6.2 takes one at a time. */
 export const SECTIONS =
-  'INFO memory\r\nINFO persistence\r\nINFO errorstats\r\nINFO cluster\r\nINFO keyspace\r\n';
+  'INFO memory\r\nINFO persistence\r\nINFO errorstats\r\nINFO cluster\r\nINFO keyspace\r\nINFO clients\r\nINFO stats\r\n';
 
 export const numberOf = (name: string): Rule => ({ text: `^${name}(\\d+)`, scale: 1 });
 
@@ -55,12 +55,8 @@ export const writes = {
   quorate_redis_memory_max_bytes: { field: 'maxMemory' },
   evictionPolicy: { text: '^maxmemory_policy:(.+)$' },
   loading: numberOf('loading:'),
-  // For 30 s after a stall or a jump of its clock, a sentinel is in TILT mode, and starts no failover.
-  obstacle: {
-    text: '^(loading:1|master_sync_in_progress:1|master_link_status:down|cluster_state:fail|sentinel_tilt:1)$',
-    map: { 'sentinel_tilt:1': 'passive', '~.*:1': 'behind' },
-    mapDefault: 'cut-off',
-  },
+  // A sentinel in TILT mode isn't behind, as its passing state would suggest.
+  obstacle: { text: '^sentinel_tilt:(1)$', map: { 1: 'passive' } },
   changes: numberOf('rdb_changes_since_last_save:'),
   snapshotStatus: { text: '^rdb_last_bgsave_status:(\\w+)$' },
   logStatus: { text: '^aof_last_write_status:(\\w+)$' },

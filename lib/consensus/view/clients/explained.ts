@@ -12,12 +12,12 @@ import type { Checked } from './check-log.ts';
 export const isExplained = (
   view: ClusterSnapshot,
   node: NodeId,
-  { outcome }: Checked,
+  { outcome, isTurnedAway = false }: Checked,
   isOwnWord: boolean,
 ): boolean => {
   const { state, withheld } = view.liveness(node);
   const isSilent = withheld || (state !== 'up' && state !== 'recovering');
-  if (isOwnWord ? state === 'down' : isSilent) return true;
+  if (isOwnWord || isTurnedAway ? state === 'down' : isSilent) return true;
   if (isSetAside(view, node)) return true;
   if (outcome !== 'failed' || !view.hasQuorum) return false;
   const { leader, writes } = view;

@@ -1,11 +1,20 @@
 import { text } from '#lib/consensus/readings/statement.ts';
+import { IDLE } from '#lib/consensus/readings/states.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
+import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
+
+const WITHOUT_MASTER: StateSeen = {
+  words: 'role: slave',
+  state: { ...IDLE, is: 'deliberate', meaning: 'state.redis.no-master', remedy: 'next.redis.promote' },
+};
 
 /**
  * Every replica reports its master as a source, since it doesn't know the members. That only holds if all members are
  * replicas, and its master is none of them. The cluster is a standby then, and the first such replica leads it.
+ * If that master has never answered, or sentinels wait for it, the cluster has none.
  */
 export const withOutsideMaster = (
   reading: Reading,
@@ -14,12 +23,21 @@ export const withOutsideMaster = (
 ): Reading => {
   const { fields } = reading;
   const master = text(fields.leader);
-  if (fields.sources == null || master === null) return reading;
-  const leads = members.every(
-    ({ node }) => node !== resolve(master) && (node === reading.node || known(node).role === 'follower'),
+  if (fields.role !== 'follower' || master === null) return reading;
+  const changed = (changes: Fields): Reading => ({ ...reading, fields: { ...fields, ...changes } });
+  const sentinels = members.map(({ node }) => known(node)).filter(({ role }) => role === 'sentinel');
+  const isOutside = members.every(
+    ({ node }) =>
+      node !== resolve(master) &&
+      (node === reading.node || known(node).role === 'follower' || known(node).role === 'sentinel'),
   );
-  const changed = leads
-    ? { role: 'leader', leader: null, obstacle: null, standby: null }
-    : { sources: null, runningSources: null };
-  return { ...reading, fields: { ...fields, ...changed } };
+  if (isOutside && sentinels.length === 0 && fields.sources != null)
+    return changed({ role: 'leader', leader: null, states: null, lastError: null, standby: null });
+  const own = { sources: null, runningSources: null };
+  if (!isOutside || fields.standby !== 'detached') return changed(own);
+  // Sentinels learn of replicas only from the master.
+  const isListed = sentinels.some(
+    ({ members: listed }) => isMembers(listed) && listed.some(({ id }) => resolve(id) === reading.node),
+  );
+  return changed({ ...own, states: [WITHOUT_MASTER], standby: isListed ? 'detached' : 'unfit' });
 };

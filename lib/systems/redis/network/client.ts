@@ -8,12 +8,17 @@ import { ClientError, connect, exchange, failureOf, LoginRefused } from '#lib/pr
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
+import { NotPermitted, TurnedAway, unlessTurnedAway } from '#lib/systems/service/client-errors.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
+import { readOrConnect } from '#lib/systems/service/read-or-connect.ts';
 
 import { login } from '../redis.ts';
 
 const WRONG_PASSWORD = /^(?:WRONGPASS|ERR invalid password)/;
 const OF_THE_CHECK = /^(?:NOAUTH|NOPERM|DENIED|ERR (?:unknown command|AUTH))/;
+const AT_LIMIT = /^ERR max number of clients/;
+/** The status tells of these, and clients wait for their end or use another server. */
+const NOT_READY = /^(?:LOADING|MASTERDOWN) /;
 const SLOTS = 16_384;
 
 const errorReply = z.object({ error: z.string() });
@@ -34,8 +39,11 @@ const slotRanges = z
   .min(1);
 
 /** Sends one command over a new connection. @throws ClientError for an error reply */
-const command = async (attempt: Attempt, text: string): Promise<{ reply: JsonValue; durationMs: number }> => {
-  const first = loginText(login, attempt.target.access);
+const command = async (
+  attempt: Attempt,
+  text: string,
+  first = loginText(login, attempt.target.access),
+): Promise<{ reply: JsonValue; durationMs: number }> => {
   const socket = await connect(attempt);
   const began = attempt.clock.mono();
   const replies = await exchange(socket, `${first}${text}\r\n`, (bytes) => {
@@ -50,8 +58,29 @@ const command = async (attempt: Attempt, text: string): Promise<{ reply: JsonVal
   const reason = (error.startsWith('NOAUTH') ? errorReply.safeParse(replies[0]).data?.error : null) ?? error;
   const short = reason.split('. ', 1).join().slice(0, 200);
   if (WRONG_PASSWORD.test(reason)) throw new LoginRefused(short);
-  throw new ClientError(OF_THE_CHECK.test(reason) ? 'denied' : 'failed', short);
+  if (AT_LIMIT.test(reason) && attempt.target.write === null) throw new TurnedAway(short);
+  throw OF_THE_CHECK.test(reason) ? new NotPermitted(short) : new ClientError('failed', short);
 };
+
+/** Every node counts its keys without a redirection. Reading one would count as a miss of the cache. */
+const countKeys: ClientRequest = async (attempt) => {
+  try {
+    return { durationMs: (await command(attempt, 'DBSIZE')).durationMs };
+  } catch (cause) {
+    if (!(cause instanceof ClientError && NOT_READY.test(cause.message))) throw cause;
+    return { did: 'connect', error: cause.message };
+  }
+};
+
+/** `QUIT` needs no login, and counts as no error. */
+const connectOnly: ClientRequest = async (attempt) => {
+  await command(attempt, 'QUIT', '').catch((cause: unknown) => {
+    if (!(cause instanceof NotPermitted)) throw cause;
+  });
+  return {};
+};
+
+const read = unlessTurnedAway(readOrConnect(countKeys, connectOnly, false));
 
 /** @returns how many milliseconds it took */
 const set = async (attempt: Attempt, suffix = ''): Promise<number> =>
@@ -105,5 +134,5 @@ const writeToShards: ClientRequest = async (attempt) => {
   };
 };
 
-export const client: SystemClient = { write: async (attempt) => ({ durationMs: await set(attempt) }) };
-export const clusterClient: SystemClient = { write: writeToShards };
+export const client: SystemClient = { read, write: async (attempt) => ({ durationMs: await set(attempt) }) };
+export const clusterClient: SystemClient = { read, write: writeToShards };

@@ -7,6 +7,7 @@ import type { System } from '../system.ts';
 
 import { numberOf, syncing, waiting } from './progress.ts';
 import { rules } from './rules.ts';
+import { MONITOR_STATES, SRVR_STATES } from './states.ts';
 
 /**
  * Response to the command `srvr`, the only one that ZooKeeper 3.5 and later allow by default. The upper 32 bits of the
@@ -28,6 +29,7 @@ const srvr: Rules = {
     },
     mapDefault: 'unknown',
   },
+  states: { table: SRVR_STATES },
   term: [
     { text: '^Zxid: 0x([0-9a-f]+)[0-9a-f]{8}$', hex: 'read' },
     { text: '^Zxid: (0x)', map: { '0x': '0' } },
@@ -54,6 +56,9 @@ const srvr: Rules = {
 /** With the Prometheus metrics provider, quantiles are labels. */
 const numbers: Rules = {
   ...syncing,
+  states: { table: MONITOR_STATES },
+  // At `maxCnxns`, or at `maxClientCnxns` for one address.
+  refusedClients: numberOf('connection_rejected'),
   fsyncP99Ms: [
     numberOf('p99_sync_processor_queue_flush_time_ms'),
     numberOf('sync_processor_queue_flush_time_ms\\{quantile=\\\\?"0\\.99\\\\?"\\}'),
@@ -64,6 +69,7 @@ const numbers: Rules = {
   quorate_zookeeper_synced_followers: numberOf('synced_followers'),
   quorate_zookeeper_synced_observers: numberOf('synced_observers'),
   followerCount: { field: 'quorate_zookeeper_synced_followers' },
+  votersCounted: { field: 'followerCount', plus: 1 },
   quorate_zookeeper_open_file_descriptors: numberOf('open_file_descriptor_count'),
   quorate_zookeeper_max_file_descriptors: numberOf('max_file_descriptor_count'),
 };
@@ -175,7 +181,7 @@ export const zookeeper: System = {
     monitor: { ...SELDOM, ...ADMIN, path: '/commands/monitor', parse: 'text' },
     mntr: { ...SELDOM, send: 'mntr', parse: 'text' },
   },
-  clients: { writers: 'any', write: 'own' },
+  clients: { writers: 'any', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'srvr',
   fields: {
@@ -193,4 +199,9 @@ export const zookeeper: System = {
   // Followers keep following a silent leader for `syncLimit` ticks: 10 s by default.
   peerSilenceMs: 12_000,
   indexPerTerm: true,
+  commands: {
+    requests: 'zkServer.sh status',
+    replication: 'zkServer.sh status',
+    election: 'zkServer.sh status',
+  },
 };

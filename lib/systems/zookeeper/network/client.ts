@@ -7,8 +7,8 @@ import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
-// The few records of ZooKeeper's protocol (`zookeeper.jute`) that one write needs.
-const OPERATION = { create: 1, setData: 5, auth: 100, closeSession: -11 } as const;
+// The few records of ZooKeeper's protocol (`zookeeper.jute`) that the checks need.
+const OPERATION = { create: 1, exists: 3, setData: 5, auth: 100, closeSession: -11 } as const;
 const AUTH_XID = -4;
 const ANY_VERSION = -1;
 const ALL_PERMISSIONS = 31;
@@ -19,9 +19,8 @@ const AUTH_FAILED = -115;
 const OF_THE_CHECK: ReadonlyMap<number, string> = new Map([
   [-8, 'the name isn’t a valid path'],
   [NO_NODE, 'the parent of the node doesn’t exist'],
-  [-102, 'the ACL doesn’t allow the write'],
+  [-102, 'the ACL doesn’t allow the request'],
   [-114, 'the ACL isn’t valid'],
-  [AUTH_FAILED, 'the login failed'],
   [-124, 'the server requires a login of another kind'],
 ]);
 
@@ -33,16 +32,35 @@ const int = (value: number): Buffer => {
 const sized = (content: string | Buffer): Buffer =>
   Buffer.concat([int(Buffer.byteLength(content)), Buffer.from(content)]);
 
+const record = (...fields: Buffer[]): Buffer => sized(Buffer.concat(fields));
+
+/** Protocol version, last transaction seen, timeout, no earlier session, its password, and not read-only. */
+const NEW_SESSION = [
+  int(0),
+  Buffer.alloc(8),
+  int(SESSION_MS),
+  Buffer.alloc(8),
+  sized(Buffer.alloc(16)),
+  Buffer.of(0),
+];
+
+const digestOf = (authorization: string): Buffer[] => {
+  const { username, password } = credentialsOf(authorization);
+  return [int(0), sized('digest'), sized(`${username}:${password}`)];
+};
+
 const send = (socket: Socket, ...fields: Buffer[]): Promise<Buffer> =>
-  exchange(socket, sized(Buffer.concat(fields)), (bytes) =>
+  exchange(socket, record(...fields), (bytes) =>
     bytes.length >= 20 && bytes.length >= 4 + bytes.readInt32BE(0) ? bytes.subarray(4) : null,
   );
 
 const errorOf = (code: number): ClientError =>
-  new ClientError(
-    OF_THE_CHECK.has(code) ? 'denied' : 'failed',
-    OF_THE_CHECK.get(code) ?? `ZooKeeper’s error ${code}`,
-  );
+  code === AUTH_FAILED
+    ? new LoginRefused('the login failed')
+    : new ClientError(
+        OF_THE_CHECK.has(code) ? 'denied' : 'failed',
+        OF_THE_CHECK.get(code) ?? `ZooKeeper’s error ${code}`,
+      );
 
 /**
  * Opens a session, and sets the data of one node, which it creates the first time.
@@ -68,21 +86,11 @@ const setNode = async (
     ).readInt32BE(12);
 
   const began = clock.mono();
-  // Protocol version, last transaction seen, timeout, no earlier session, its password, and not read-only.
-  await send(
-    socket,
-    int(0),
-    Buffer.alloc(8),
-    int(SESSION_MS),
-    Buffer.alloc(8),
-    sized(Buffer.alloc(16)),
-    Buffer.of(0),
-  );
+  await send(socket, ...NEW_SESSION);
   onCommit(clock.mono() - began, false);
   if (authorization !== null) {
-    const { username, password } = credentialsOf(authorization);
-    const code = await call('auth', int(0), sized('digest'), sized(`${username}:${password}`));
-    if (code !== 0) throw code === AUTH_FAILED ? new LoginRefused('the login failed') : errorOf(code);
+    const code = await call('auth', ...digestOf(authorization));
+    if (code !== 0) throw errorOf(code);
   }
   const node = [sized(target.write?.name ?? '/quorate-write-check'), sized('1')];
   const owner = authorization === null ? [sized('world'), sized('anyone')] : [sized('auth'), sized('')];
@@ -114,4 +122,44 @@ const write: ClientRequest = async (attempt) => {
   }
 };
 
-export const client: SystemClient = { write };
+const [EXISTS_XID, CLOSE_XID] = [1, 2];
+
+/** The error codes of the replies after that to a new session; null: the last one is still missing. */
+const codesIn = (bytes: Buffer): number[] | null => {
+  const codes: number[] = [];
+  for (let at = 0; at + 20 <= bytes.length; at += 4 + bytes.readUInt32BE(at)) {
+    if (at === 0) continue;
+    const code = bytes.readInt32BE(at + 16);
+    codes.push(code);
+    if (bytes.readInt32BE(at + 4) === CLOSE_XID || (code !== 0 && code !== NO_NODE)) return codes;
+  }
+  return null;
+};
+
+/**
+ * Opens a session, which needs the quorum, and asks for a node that doesn't exist, which needs no permission. The request to
+ * close the session is sent with the others, so that none is left behind if we give up.
+ */
+const read: ClientRequest = async (attempt) => {
+  const { target, clock, signal } = attempt;
+  const { authorization } = target.access;
+  const socket = await connect(attempt);
+  const requests = [
+    record(...NEW_SESSION),
+    ...(authorization === null
+      ? []
+      : [record(int(AUTH_XID), int(OPERATION.auth), ...digestOf(authorization))]),
+    record(int(EXISTS_XID), int(OPERATION.exists), sized('/quorate-read-check'), Buffer.of(0)),
+    record(int(CLOSE_XID), int(OPERATION.closeSession)),
+  ];
+  const began = clock.mono();
+  const codes = await exchange(socket, Buffer.concat(requests), codesIn).catch((cause: unknown) => {
+    // So does a server without a quorum, and its clients turn to another. Then `srvr` shows whether it takes connections.
+    throw signal.aborted ? cause : new ClientError('denied', 'it closed the connection', 'passing');
+  });
+  const code = codes.find((each) => each !== 0 && each !== NO_NODE);
+  if (code !== undefined) throw errorOf(code);
+  return { durationMs: clock.mono() - began };
+};
+
+export const client: SystemClient = { read, write };

@@ -36,15 +36,16 @@ const stopsGroups = (
   unit: GroupUnit,
   stopped: readonly string[],
   margin: number,
+  code: 'stop.groups' | 'stop.loses-groups' = 'stop.groups',
 ): PartAnswer => ({
-  ...no(message('stop.groups', { name, groups: `${unit} ${stopped.length}` })),
+  ...no(message(code, { name, groups: `${unit} ${stopped.length}` })),
   groups: { unit, count: stopped.length, names: stopped.slice(0, MAX_NAMED) },
   margin,
 });
 
 const byPlacements = (
   { name, stops, counts, mayCount }: After,
-  { plan }: Group,
+  { plan, known }: Group,
   unit: GroupUnit,
   placements: readonly Placement[],
 ): PartAnswer => {
@@ -53,6 +54,13 @@ const byPlacements = (
   const concerned = placements.filter(({ replicas }) => replicas.some(stops));
   const stopped = concerned.filter((each) => spareOf(each, mayCount) < 0).flatMap(({ groups }) => groups);
   const margin = concerned.reduce((least, each) => Math.min(least, spareOf(each, counts)), Infinity);
+  const lost = concerned
+    .filter(({ inSync }) => inSync.length > 0 && inSync.every(stops))
+    .flatMap(({ groups, inSync }) => {
+      const inMemory = new Set<unknown>(inSync.flatMap((node) => [known(node).memoryGroups].flat()));
+      return groups.filter((id) => inMemory.has(id));
+    });
+  if (lost.length > 0) return stopsGroups(name, unit, lost, margin, 'stop.loses-groups');
   if (stopped.length > 0) return stopsGroups(name, unit, stopped, margin);
   if (concerned.some(({ needed }) => needed === null))
     return unknown(message('why.assumes', { assumes: 'insync' }));

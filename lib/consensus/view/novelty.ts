@@ -13,6 +13,7 @@ const MEASURES: ReadonlySet<string> = new Set([
   'firstIndex',
   'lastIndex',
   'revision',
+  'positions',
   'pending',
   'fsync',
   'fsyncP99Ms',

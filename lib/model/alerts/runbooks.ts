@@ -33,6 +33,7 @@ export const RUNBOOKS = [
   'MembersDisconnected',
   'MemberNotServing',
   'MemberDiverged',
+  'DataLost',
   'MemberAlarm',
   'ClusterDegraded',
   'ReplicasOutOfSync',

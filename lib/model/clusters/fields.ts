@@ -140,6 +140,12 @@ export interface DeclaredFields {
   savesAtStop: boolean;
   /** When it was found to lead without data that it had before its restart; monotonic. */
   dataLostAt: number;
+  /** The ids of the replication groups that have lost it, if the system has such. */
+  lostGroups: Texts;
+  /** How far each of its replication groups has come, for its own rules to compare. */
+  positions: Texts;
+  /** The ids of the replication groups that it keeps only in memory. */
+  memoryGroups: Texts;
   /** False: it holds no replicas. */
   hasData: boolean;
   /** What a `yes` leaves out, as a case of the message `stop.unseen`. */

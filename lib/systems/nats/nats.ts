@@ -1,15 +1,16 @@
 import { addressAt } from '#lib/consensus/readings/client-addresses.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import { hostOf } from '#lib/model/targets/host-port.ts';
 
 import { gauge, rate, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { losses } from './losses.ts';
 import { rules } from './rules.ts';
-import { SILENT_MS, streamsIn } from './streams.ts';
+import { HEALTH_STATES, OFF, RAFT_STATES, VARZ_STATES } from './states.ts';
+import { memoryStreamsIn, SILENT_MS, streamsIn } from './streams.ts';
 import { unheardPeers } from './unheard.ts';
-
-const OFF = 'JetStream is off';
 
 /** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
 const alone: Rules<'isAlone' | 'ownName'> = {
@@ -40,6 +41,7 @@ const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections' | 'listensA
     json,
     map: { '~.*': true },
   })),
+  states: { table: VARZ_STATES },
   startedAt: { json: 'start', ms: 'time' },
   connections: { json: 'connections' },
   // A negative limit keeps all clients away on purpose.
@@ -100,10 +102,7 @@ const raftz: Rules = {
   },
   // An observer never stands for election.
   standby: { json: '[*]._meta_.observer', map: { true: 'unfit' }, mapDefault: null },
-  obstacle: [
-    { field: 'nativeRole', map: { [OFF]: 'stuck' }, mapDefault: null },
-    { json: '[*]._meta_.catching_up', map: { true: 'behind' }, mapDefault: null },
-  ],
+  states: { table: RAFT_STATES },
 };
 
 /**
@@ -152,6 +151,18 @@ const routez: Rules<'routes' | 'routed'> = {
   },
 };
 
+const healthz: Rules<'reason'> = {
+  health: { json: 'status', map: { ok: 'up' }, mapDefault: 'degraded' },
+  states: { table: HEALTH_STATES },
+  reason: { json: 'error' },
+  lastError: { field: 'reason' },
+  storageError: {
+    derive: ({ reason }) =>
+      typeof reason === 'string' && faultIn(reason)?.startsWith('disk-') === true ? reason : null,
+  },
+  quorate_nats_healthy: { json: 'status', map: { ok: 1 }, mapDefault: 0 },
+};
+
 const STATUS = { parse: 'json', intervalMs: 500, calmMs: 1000, timeoutMs: 1000, okStatus: [200] } as const;
 
 /** NATS 2.9 and later with JetStream, by the monitoring port. */
@@ -174,6 +185,15 @@ export const nats: System = {
     meta: { path: '/varz', ...STATUS, insteadOf: 'raftz' },
     routez: { path: '/routez', parse: 'json', intervalMs: 5000, timeoutMs: 1000, okStatus: [200] },
     jsz: { path: '/jsz?streams=true', parse: 'json', intervalMs: 3000, timeoutMs: 2500, okStatus: [200] },
+    // Several times as large, and a stream never changes its kind of storage.
+    storage: {
+      path: '/jsz?streams=true&config=true',
+      parse: 'json',
+      intervalMs: 30_000,
+      timeoutMs: 2500,
+      okStatus: [200],
+      optional: true,
+    },
     healthz: { path: '/healthz', parse: 'json', intervalMs: 10_000, timeoutMs: 2500, okStatus: [200, 503] },
   },
   clients: {
@@ -190,13 +210,9 @@ export const nats: System = {
     meta,
     varz,
     routez,
-    jsz: { groups: { derive: (_fields, _before, body) => streamsIn(body) } },
-    // Also 503 while one replica of a stream or consumer is behind.
-    healthz: {
-      health: { json: 'status', map: { ok: 'up' }, mapDefault: 'degraded' },
-      obstacle: { field: 'health', map: { degraded: 'behind' }, mapDefault: null },
-      quorate_nats_healthy: { json: 'status', map: { ok: 1 }, mapDefault: 0 },
-    },
+    jsz: { groups: { derive: (_fields, _before, body) => streamsIn(body) }, ...losses },
+    storage: { memoryGroups: { derive: (_fields, _before, body) => memoryStreamsIn(body) } },
+    healthz,
   },
   groups: 'stream',
   groupMajorities: 'held',
@@ -204,4 +220,9 @@ export const nats: System = {
   leadership: 'named',
   electionTimeoutMs: 5000,
   peerSilenceMs: 5000,
+  commands: {
+    requests: 'curl localhost:8222/healthz',
+    replication: 'curl localhost:8222/healthz',
+    election: 'curl localhost:8222/jsz',
+  },
 };

@@ -16,10 +16,25 @@ const Replica = z.object({
   pending: z.boolean().default(false),
 });
 const Cluster = z.object({ leader: z.string().optional(), replicas: z.array(Replica).default([]) });
-const Stream = z.object({ name: z.string(), cluster: Cluster.optional() });
-const Jsz = z.object({
-  account_details: z.array(z.object({ name: z.string(), stream_detail: z.array(Stream).default([]) })),
+const time = z.string().transform(Date.parse);
+const State = z.object({
+  messages: z.number().default(0),
+  first_seq: z.number().default(0),
+  first_ts: time.default(0),
+  last_seq: z.number().default(0),
+  last_ts: time.default(0),
 });
+const Detail = z.object({
+  name: z.string(),
+  created: time.nullable().default(null),
+  cluster: Cluster.optional(),
+  state: State.prefault({}),
+  config: z.object({ storage: z.string() }).optional(),
+});
+const Jsz = z.object({
+  account_details: z.array(z.object({ name: z.string(), stream_detail: z.array(Detail).default([]) })),
+});
+export type Stream = z.infer<typeof Detail> & { readonly id: string };
 
 /** `current` stays true for ten seconds after a failure, and is false whenever a write is under way. */
 const isHeard = ({ offline, active }: z.infer<typeof Replica>): boolean =>
@@ -41,10 +56,24 @@ const groupOf = (id: string, { leader, replicas: all }: z.infer<typeof Cluster>)
   return { ...group, leader: leads ? leader : null, inSync: 1 + others.length, ...ids };
 };
 
+const parsed = new WeakMap<Body, readonly Stream[] | null>();
+
 /** The streams that a server holds, from `/jsz?streams=true`; null if it lists no accounts. */
+export const streamsListedIn = (body: Body): readonly Stream[] | null => {
+  if (!parsed.has(body)) {
+    const accounts = Jsz.safeParse(body.kind === 'json' ? body.value : null).data?.account_details;
+    const streams = accounts?.flatMap(({ name, stream_detail: details }) =>
+      details.map((detail) => ({ ...detail, id: `${name} ${detail.name}` })),
+    );
+    parsed.set(body, streams ?? null);
+  }
+  return parsed.get(body) ?? null;
+};
+
 export const streamsIn = (body: Body): GroupSeen[] | null =>
-  Jsz.safeParse(body.kind === 'json' ? body.value : null).data?.account_details.flatMap((account) =>
-    account.stream_detail.flatMap(({ name, cluster }) =>
-      cluster === undefined ? [] : groupOf(`${account.name} ${name}`, cluster),
-    ),
-  ) ?? null;
+  streamsListedIn(body)?.flatMap(({ id, cluster }) => (cluster === undefined ? [] : groupOf(id, cluster))) ??
+  null;
+
+/** The response must include the configurations. */
+export const memoryStreamsIn = (body: Body): string[] | null =>
+  streamsListedIn(body)?.flatMap(({ id, config }) => (config?.storage === 'memory' ? id : [])) ?? null;

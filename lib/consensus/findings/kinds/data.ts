@@ -1,20 +1,32 @@
 import { message } from '#lib/messages/message.ts';
-import type { Ms } from '#lib/model/time.ts';
+import { LOSS_REPORTED_MS } from '#lib/model/clusters/data-loss.ts';
+import { listed } from '#lib/model/strings/listed.ts';
 
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { worded } from '#lib/consensus/verdict/wording.ts';
+import type { FindingAlert } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';
 import { about, impact } from '../kind.ts';
 import type { Evidence } from '../kind.ts';
 import { membersWith } from '../nodes.ts';
 
-/** Nothing shows whether lost data was restored, so a loss is reported for as long as its alert fires. */
-const REPORTED_MS: Ms = 900_000;
+const MAX_GROUPS = 4;
+
+const DATA_LOST: FindingAlert = {
+  name: 'DataLost',
+  // `RedisDataLost` says the same.
+  unless: 'quorate_cluster_info{system=~"redis.*"}',
+  inMaintenance: 'sent',
+  severity: 'critical',
+  summary: '{{ $labels.cluster }} has lost data in a restart.',
+  description: 'A member came back with less than it had, and leads. This alert ends after 15 minutes.',
+};
 
 /** The same finding of the last verdict, which also outlives a restart of Quorate; null: there is none, or it is old. */
 const stillReported = ({ before, now }: Facts, kind: string): Evidence | null => {
   const known = before?.findings?.find((each) => each.kind === kind);
-  return known !== undefined && now - known.since < REPORTED_MS
+  return known !== undefined && now - known.since < LOSS_REPORTED_MS
     ? { subjects: known.subjects, since: known.since }
     : null;
 };
@@ -22,22 +34,34 @@ const stillReported = ({ before, now }: Facts, kind: string): Evidence | null =>
 /** Impacts on the data itself. An incident keeps them in its title. */
 export const DATA_FAULTS = {
   'data-lost': impact({
-    meaning: 'In the last 15 minutes, a master came back with less data than it had, and still leads.',
+    meaning: 'In the last 15 minutes, a member came back with less data than it had, and leads that data.',
     effect: 'harms-data',
     find: reported((facts) => {
       const { nodes, known, view } = facts;
-      const isRecent = (at: unknown): boolean => typeof at === 'number' && view.outlook.at - at < REPORTED_MS;
+      const isRecent = (at: unknown): boolean =>
+        typeof at === 'number' && view.outlook.at - at < LOSS_REPORTED_MS;
       return (
         about(nodes.filter(({ node }) => isRecent(known?.(node).dataLostAt))) ??
         stillReported(facts, 'data-lost')
       );
     }),
     say: (_facts, { name }) => worded(message('verdict.data-lost', { name })),
-    why: (_facts, { nodes }) => message('why.data-lost', { nodes }),
-    past: { 'why.data-lost': 'why.data-lost' },
+    why: ({ cluster, known }, { nodes, subjects = [] }) => {
+      const groups = subjects
+        .map((node) => known?.(node).lostGroups)
+        .filter(isStrings)
+        .flat();
+      if (groups.length > 0) return message('why.groups-lost', { nodes, groups: listed(groups, MAX_GROUPS) });
+      return message(cluster.system.startsWith('redis') ? 'why.data-lost' : 'why.member-lost', { nodes });
+    },
+    past: {
+      'why.data-lost': 'why.data-lost',
+      'why.groups-lost': 'why.groups-lost',
+      'why.member-lost': 'why.member-lost',
+    },
     recall: (name) => message('past.data-lost', { name }),
-    alerts: ['RedisDataLost'],
-    next: () => message('next.restore'),
+    alerts: [DATA_LOST, 'RedisDataLost'],
+    next: ({ system }) => message('next.restore', { system }),
   }),
   'records-lost': impact({
     meaning: 'In the last 15 minutes, a replica that wasn’t in sync became the leader of a partition.',

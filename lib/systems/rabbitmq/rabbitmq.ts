@@ -1,5 +1,6 @@
 import { addressAt } from '#lib/consensus/readings/client-addresses.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 
 import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
@@ -8,6 +9,7 @@ import type { System } from '../system.ts';
 import { nodesAmong } from './members.ts';
 import { declaredIn, hasTemporaryQueues, QUEUE_COLUMNS, queuesIn } from './queues.ts';
 import { rules } from './rules.ts';
+import { NODE_STATES, VHOST_STATES } from './states.ts';
 import { status, STATUS_PATH, statusReader } from './status.ts';
 import { vhosts } from './virtual-hosts.ts';
 
@@ -90,6 +92,8 @@ const nodes: Rules = {
   alarms: { json: '[*].partitions[0]', map: { '~.*': 'network partition' } },
   // Also those that are down, until `forget_cluster_node`.
   registered: { strings: '[*].name' },
+  membersCounted: { derive: ({ registered }) => (isStrings(registered) ? registered.length : null) },
+  states: { table: NODE_STATES },
   // For nodes whose `/metrics` is too large to read.
   members: {
     members: '[?running=true]',
@@ -186,7 +190,14 @@ export const rabbitmq: System = {
     },
   },
   liveness: 'alive',
-  fields: { status, metrics, nodes, declared, queues, vhosts },
+  fields: {
+    status,
+    metrics,
+    nodes,
+    declared,
+    queues,
+    vhosts: { ...vhosts, states: { table: VHOST_STATES } },
+  },
   groups: 'queue',
   groupMajorities: 'listed',
   termKind: 'term',
@@ -197,4 +208,9 @@ export const rabbitmq: System = {
   electionTimeoutMs: 5000,
   // Nodes notice a silent one after `net_ticktime`, 60 s by default, and a quarter more.
   peerSilenceMs: 75_000,
+  commands: {
+    requests: 'rabbitmq-diagnostics status',
+    replication: 'rabbitmq-diagnostics cluster_status',
+    election: 'rabbitmq-diagnostics cluster_status',
+  },
 };

@@ -4,6 +4,8 @@ import { isStrings } from '#lib/consensus/readings/statement.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { STATUS_STATES } from './states.ts';
+
 /** These families have one sample each, however many queues and connections the node has. */
 export const STATUS_PATH = '/metrics/detailed?family=node_coarse_metrics&family=node_metrics';
 
@@ -62,6 +64,7 @@ export const status: Rules<'exhausted' | 'flagsSeen' | 'flaggedAt'> = {
       (flagsSeen === before.flagsSeen ? before.flaggedAt : before.observedAt) ?? null,
   },
   alarms: { derive: alarmsOf },
+  states: { table: STATUS_STATES },
   // One node's alarm blocks the publishers of all.
   refusal: { derive: (fields) => (alarmsOf(fields) === null ? null : 'resources') },
   // Only `/metrics` shows the metadata store and, without a login, the other nodes.

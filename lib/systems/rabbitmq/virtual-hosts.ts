@@ -5,9 +5,12 @@ import type { Body, Rules } from '#lib/consensus/readings/rules.ts';
 const VirtualHosts = z.array(z.object({ name: z.string(), cluster_state: z.record(z.string(), z.string()) }));
 const MAX_NAMED = 5;
 
+export const virtualHostsIn = (body: Body): z.infer<typeof VirtualHosts> =>
+  VirtualHosts.safeParse(body.kind === 'json' ? body.value : null).data ?? [];
+
 /** The virtual hosts that have stopped on a node that runs. On other nodes, their state is `nodedown`. */
 const stoppedIn = (body: Body): { readonly name: string; readonly states: readonly string[] }[] =>
-  (VirtualHosts.safeParse(body.kind === 'json' ? body.value : null).data ?? [])
+  virtualHostsIn(body)
     .map(({ name, cluster_state: byNode }) => ({ name, states: Object.values(byNode) }))
     .filter(({ states }) => states.includes('stopped'));
 

@@ -13,7 +13,7 @@ const clusterWith = (keys: string, system = 'vault'): string =>
 
 test('read_check applies to every system that has a read, at both paces and after a reload', () => {
   const others = SYSTEMS.filter((system) => !hasReadCheck(system)).map(({ id }) => id);
-  assert.deepEqual(others.toSorted(), ['clickhouse-keeper', 'redis', 'redis-cluster', 'zookeeper']);
+  assert.deepEqual(others.toSorted(), ['clickhouse-keeper']);
   for (const { id } of SYSTEMS.filter(hasReadCheck)) {
     const { state, configure } = playJob(clusterWith('read_check: true', id));
     const paces = () =>
@@ -47,7 +47,7 @@ test('a read setting or a login that couldn’t act gets one error', () => {
     [clusterWith('read_check: { interval: 1s }'), /from 10s to 1d/],
     [clusterWith('read_check: { interval: 30d }'), /from 10s to 1d/],
     [clusterWith('read_check: 5m'), /such as \{ interval: 5m \}/],
-    [clusterWith('read_check: false', 'redis'), /remove read_check/],
+    [clusterWith('read_check: false', 'clickhouse-keeper'), /remove read_check/],
     [jobWith('tcp: { tls: true }'), /add basic_auth/],
     [jobWith('tcp: { basic_auth: { password: p } }'), /give username/],
   ] as const) {

@@ -15,8 +15,4 @@ export const connections = {
         ? rejected
         : null,
   },
-  // The address tells a wrong master from one that has failed.
-  lastError: {
-    join: [{ text: '^(master_host:.+)$' }, { text: '^(master_port:.+)$(?=[^]*^master_link_status:down$)' }],
-  },
 } as const satisfies Rules<'clients' | 'busLinks' | 'maxClients' | 'rejected'>;

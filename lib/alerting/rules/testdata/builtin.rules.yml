@@ -40,7 +40,7 @@ groups:
           summary: "{{ $labels.cluster }} can’t tolerate another failure."
           description: Counting suspect nodes as down, {{ $labels.cluster }} has no member to spare. Restore one before another one fails.
       - alert: QuorumLost
-        expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0 and on (cluster) quorate_cluster_finding{kind=~"quorum-lost|several-components|management-quorum-lost"}
+        expr: -quorate_cluster_quorum_margin{view="optimistic"} > 0 and on (cluster) quorate_cluster_finding{kind=~"quorum-lost|several-components|management-quorum-lost|group-dissolved"}
         labels:
           severity: critical
         annotations:
@@ -207,7 +207,7 @@ groups:
           severity: warning
         annotations:
           summary: Writes to {{ $labels.cluster }} are slow.
-          description: Check the disks of its members, and the network between them.
+          description: Clients with short timeouts may fail.
       - alert: MembersDisconnected
         expr: max by (cluster) (quorate_cluster_finding{kind=~"links"})
         for: 30s
@@ -223,7 +223,7 @@ groups:
           severity: warning
         annotations:
           summary: A member of {{ $labels.cluster }} is up, but serves no clients.
-          description: Check its disk, its connection limit and its firewall.
+          description: Clients that use this member fail or wait.
       - alert: MemberDiverged
         expr: max by (cluster) (quorate_cluster_finding{kind=~"diverged|data-disputed"})
         for: 15s
@@ -233,6 +233,13 @@ groups:
         annotations:
           summary: Members of {{ $labels.cluster }} have different data.
           description: What a client reads depends on the member that it asks.
+      - alert: DataLost
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"data-lost"}) unless on (cluster) quorate_cluster_info{system=~"redis.*"}
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.cluster }} has lost data in a restart."
+          description: A member came back with less than it had, and leads. This alert ends after 15 minutes.
       - alert: MemberAlarm
         expr: max by (cluster) (quorate_cluster_finding{kind=~"alarm"})
         for: 30m
@@ -242,7 +249,7 @@ groups:
           summary: "{{ $labels.cluster }} has an alarm that hasn’t ended."
           description: The manual of its system explains the alarm.
       - alert: ClusterDegraded
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|unstarted|not-serving|disagrees|passive|not-streaming|stalled|lagging|slow-disk|unlisted"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
         for: 1m
         keep_firing_for: 15s
         labels:

@@ -5,7 +5,7 @@ import { judged, statusOf } from '#lib/consensus/testdata/judged.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
 
 const LOSSES = {
-  'kv has lost data. The master n1 restarted': {
+  'kv has lost data. n1 restarted, and came back with less data': {
     known: (node: string) => (node === 'n1' ? { dataLostAt: 0 } : {}),
   },
   'kv has probably lost records. Replicas that weren’t in sync': { hasUncleanElection: true },

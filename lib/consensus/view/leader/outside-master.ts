@@ -1,14 +1,17 @@
 import { text } from '#lib/consensus/readings/statement.ts';
 import { IDLE } from '#lib/consensus/readings/states.ts';
+import type { ListedState } from '#lib/consensus/readings/states.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
-import type { StateSeen } from '#lib/model/clusters/member-state.ts';
+import { asWords } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 
-const WITHOUT_MASTER: StateSeen = {
-  words: 'role: slave',
-  state: { ...IDLE, is: 'deliberate', meaning: 'state.redis.no-master', remedy: 'next.redis.promote' },
+const WITHOUT_MASTER: ListedState = {
+  ...IDLE,
+  is: 'deliberate',
+  meaning: 'state.redis.no-master',
+  remedy: 'next.redis.promote',
 };
 
 /**
@@ -32,12 +35,13 @@ export const withOutsideMaster = (
       (node === reading.node || known(node).role === 'follower' || known(node).role === 'sentinel'),
   );
   if (isOutside && sentinels.length === 0 && fields.sources != null)
-    return changed({ role: 'leader', leader: null, states: null, lastError: null, standby: null });
+    return changed({ role: 'leader', leader: null, states: null, standby: null });
   const own = { sources: null, runningSources: null };
   if (!isOutside || fields.standby !== 'detached') return changed(own);
   // Sentinels learn of replicas only from the master.
   const isListed = sentinels.some(
     ({ members: listed }) => isMembers(listed) && listed.some(({ id }) => resolve(id) === reading.node),
   );
-  return changed({ ...own, states: [WITHOUT_MASTER], standby: isListed ? 'detached' : 'unfit' });
+  const states = [{ words: asWords(`master_host: ${master}`), state: WITHOUT_MASTER }];
+  return changed({ ...own, states, standby: isListed ? 'detached' : 'unfit' });
 };

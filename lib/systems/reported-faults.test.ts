@@ -52,7 +52,7 @@ const nats = (varz: (i: number) => object, stream: object = {}) =>
 test('NATS: servers at their connection limit take no new clients', () => {
   const full = (count: number, max = 5) =>
     nats((i) => ({ connections: i <= count ? 5 : 4, max_connections: max }));
-  assert.equal(verdictOf('nats', full(1)), 'at-risk 0, no-spare, no-connections n1');
+  assert.equal(verdictOf('nats', full(1)), 'at-risk 0, no-spare, connection-limit n1, no-connections n1');
   assert.match(verdictOf('nats', full(3)), /^lost 0, requests-fail/);
   assert.equal(verdictOf('nats', full(3, -1)), 'healthy 1');
 });

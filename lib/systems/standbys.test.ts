@@ -152,7 +152,7 @@ void test('Redis servers that all replicate from outside are a standby, until on
   assert.equal(outcomeOf(redis, behind(outside)), HEALTHY);
   assert.equal(outcomeOf(redis, behind(outside.replace(':up', ':down'))), BROKEN);
   const misdirected = outside.replace(':up', ':down\nmaster_link_down_since_seconds:-1');
-  assert.equal(outcomeOf(redis, behind(misdirected)), 'unknown voters-unknown; written');
+  assert.equal(outcomeOf(redis, behind(misdirected)), 'unknown voters-unknown state-fault passive; written');
   const promoted = responding((i, _request, tMs) =>
     i === 1 ? outside : tMs < 0 ? REPLICA : 'role:master\n',
   );

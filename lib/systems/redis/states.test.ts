@@ -32,7 +32,18 @@ test('a replica without a link is told from one that copies the data', () => {
 test('replicas of a dead address have no master, and the sentinel that waits for it can’t replace it', () => {
   const list = (...items: string[]): string =>
     `*${items.length}\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n`).join('')}`;
-  const master = list('ip', '10.77.0.9', 'port', '6379', 'config-epoch', '0', 'flags', 'master');
+  const master = list(
+    'ip',
+    '10.77.0.9',
+    'port',
+    '6379',
+    'config-epoch',
+    '0',
+    'flags',
+    'master',
+    'last-ok-ping-reply',
+    '9000',
+  );
   const { last, moments } = explained(
     {
       endMs: 15_000,

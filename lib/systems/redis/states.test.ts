@@ -59,7 +59,7 @@ test('replicas of a dead address have no master, and the sentinel that waits for
     6379,
   );
   assert.match(last, /^No server is a master: n1, n2 .* REPLICAOF NO ONE/);
-  assert.equal(moments.at(-1)?.cluster.status.findings?.[0]?.kind, 'quorum-lost');
+  assert.deepEqual(levelsIn(moments), ['lost']);
 });
 
 test('a pause stops the writes only at the master', () => {

@@ -19,7 +19,7 @@ const standbyOf = (other: Fields, ...listed: string[]): unknown => {
   }));
   const known: Readonly<Record<string, Fields>> = { a: REPLICA, b: other, s: { role: 'sentinel', members } };
   return withOutsideMaster(
-    { node: 'a', endpoint: 'info', sentAt: 0, observedAt: 0, error: null, fields: REPLICA },
+    { node: 'a', endpoint: 'info', sentAt: 0, observedAt: 0, error: null, isDenied: false, fields: REPLICA },
     Object.keys(known).map((node) => ({ node })),
     { known: (node) => known[node] ?? {}, resolve: (id) => id },
   ).fields.standby;

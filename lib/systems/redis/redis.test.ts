@@ -15,6 +15,7 @@ import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
+import { isPeers } from '#lib/model/clusters/reading.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
@@ -247,6 +248,17 @@ void describe('Redis', () => {
       ),
       [...NUMBERS.map((i) => [`${hostOf(i)}:6379`, true]), [idOf(1), false]].toSorted(),
     );
+  });
+
+  void test('a sentinel hears a server only once that has sent its INFO', () => {
+    const { parse } = redis.endpoints.sentinel ?? assert.fail();
+    const rules = redis.fields.sentinel ?? assert.fail();
+    const isHeard = (age: string) => {
+      const text = appointmentOf(1, hostOf(1), '1').replaceAll(bulk('4000'), bulk(age));
+      const { peers } = evaluateAll(rules, bodyOf(parse, Buffer.from(text), rules) ?? assert.fail(), 'a');
+      return isPeers(peers) && peers.find(({ id }) => id === `${hostOf(2)}:6379`)?.up;
+    };
+    assert.deepEqual(['4000', '0', '1799026048625'].map(isHeard), [true, null, null]);
   });
 
   void test('a new master reports where its log and that of its predecessor part', () => {

@@ -72,14 +72,14 @@ const sentinel: MemberRules = { id: { json: 'runid' }, urls: address };
 
 /**
  * Sentinels ping each other and all servers every second. After a failover, they start again as if they had just heard from
- * each server: only one that also sent its `INFO` was really heard.
+ * each server: only one that also sent its `INFO` was really heard. Until then, the age of that reply is 0 or decades.
  */
 const heard = (id: Rule, proof: string): PeerRules => ({
   id,
   up: [
     {
       join: [{ json: 'last-ok-ping-reply' }, { json: proof }],
-      map: { '~[12]?\\d{1,3} \\d{1,5}': true },
+      map: { '~[12]?\\d{1,3} [1-9]\\d{0,4}': true },
       mapDefault: null,
     },
     { json: 'last-ok-ping-reply', map: { '~[12]?\\d{1,3}': null }, mapDefault: false },

@@ -1,7 +1,19 @@
+import { readFile, rm } from 'node:fs/promises';
+
 import { run } from '../../real/secured-system.ts';
-import type { Case } from '../case.ts';
+import { restartWith } from '../case.ts';
+import type { Case, Scene } from '../case.ts';
+import { restartOne } from '../restart-one.ts';
 
 export { secured } from '../../conformance/systems/consul.ts';
+
+const encryptWith = (letter: string): string => `-encrypt=${btoa(letter.repeat(32))}`;
+
+const reinstallFollower = (scene: Scene, option: string): Promise<void> =>
+  restartOne(scene, scene.follower, async (command) => {
+    await rm(`${scene.follower.folder}/data`, { recursive: true });
+    return [...command, option];
+  });
 
 export const cases: readonly Case[] = [
   {
@@ -28,5 +40,27 @@ export const cases: readonly Case[] = [
           .pids()
           .map((pid) => run(['prlimit', `--pid=${pid}`, '--nofile=8'])),
       ),
+  },
+  {
+    name: 'gossip-key-differs',
+    source: 'https://github.com/hashicorp/consul/issues/8129',
+    cause: 'A reinstalled server has another gossip key than the others, so it can’t join them.',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    prepare: (scene) => restartWith(scene, encryptWith('a')),
+    inject: (scene) => reinstallFollower(scene, encryptWith('b')),
+  },
+  {
+    name: 'node-id-copied',
+    source: 'https://github.com/hashicorp/consul/issues/8720',
+    cause: 'A newly provisioned node has the same node ID as a running server, so its join is refused.',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    inject: async (scene) =>
+      reinstallFollower(scene, `-node-id=${await readFile(`${scene.other.folder}/data/node-id`, 'utf8')}`),
   },
 ];

@@ -1,5 +1,9 @@
+import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
+import { setTimeout as pause } from 'node:timers/promises';
 
+import { run } from '../../real/secured-system.ts';
+import { restartWith } from '../case.ts';
 import type { Case } from '../case.ts';
 
 export { secured } from '../../conformance/systems/etcd.ts';
@@ -51,6 +55,37 @@ export const cases: readonly Case[] = [
         database.writeBigUInt64BE(database.readBigUInt64BE(at + key.length) + 20n, at + key.length);
       await writeFile(file, database);
       await operator.start(follower);
+    },
+  },
+  {
+    name: 'history-fills-quota',
+    source: 'https://github.com/beclab/Olares/issues/3142',
+    cause: 'Old revisions have filled the database up to its quota, and the alarm NOSPACE blocks writes.',
+    writes: 'fail',
+    prepare: (scene) => restartWith(scene, '--quota-backend-bytes=4000000'),
+    inject: async ({ leader, secrets }) => {
+      const options = [
+        `--endpoints=https://${leader.address}:2379`,
+        `--cacert=${secrets.ca}`,
+        '--user=root:root',
+      ];
+      await assert.rejects(async () => {
+        for (let i = 0; i < 200; i += 1)
+          await run(['etcdctl', ...options, 'put', 'large', 'x'.repeat(100_000)]);
+      }, /database space exceeded/);
+    },
+  },
+  {
+    name: 'fourth-member-forgotten',
+    source: 'https://github.com/patroni/patroni/issues/2625',
+    cause: 'A fourth member is registered but doesn’t run, so the loss of one more member costs the quorum.',
+    writes: 'fail',
+    suspect: 'follower',
+    inject: async ({ all, follower, operator }) => {
+      const absent = { name: 'm4', address: follower.address.replace(/\d+$/, '4'), folder: '' };
+      await operator.change(async () => operator.system.membership?.add(absent, all));
+      await pause(5000);
+      await operator.kill(follower);
     },
   },
 ];

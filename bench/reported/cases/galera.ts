@@ -30,4 +30,12 @@ export const cases: readonly Case[] = [
     // The same state as after the failed transfer.
     inject: ({ follower }) => administer(follower, ['SET GLOBAL wsrep_desync = ON']),
   },
+  {
+    name: 'member-left-read-only',
+    source: 'https://github.com/inverse-inc/packetfence/issues/2593',
+    cause: 'A script has set read_only on a member by mistake, so that member refuses its clients’ writes.',
+    writes: 'succeed', // the client moves on to the next member
+    suspect: 'leader',
+    inject: ({ leader }) => administer(leader, ['SET GLOBAL read_only = ON']),
+  },
 ];

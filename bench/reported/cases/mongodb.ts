@@ -1,8 +1,10 @@
-import { rm } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 
+import { wipe } from '../../conformance/injections.ts';
 import { delaySyncs, STALLED_MS } from '../../harness/slow-disk.ts';
 import type { Case } from '../case.ts';
+import { restartOne } from '../restart-one.ts';
 import { admin } from '../../conformance/systems/mongodb.ts';
 
 export { secured } from '../../conformance/systems/mongodb.ts';
@@ -88,5 +90,44 @@ export const cases: readonly Case[] = [
       }));
       return admin(leader, { replSetReconfig: { _id: 'q', version: 100, members }, force: true });
     },
+  },
+  {
+    name: 'key-file-differs',
+    source: 'https://github.com/bitnami/bitnami-docker-mongodb/issues/159',
+    cause: 'A restarted member has another key file than the others, so they can’t log in to each other.',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    inject: (scene) =>
+      restartOne(scene, scene.follower, async (command) => {
+        const file = `${scene.follower.folder}/key`;
+        await writeFile(file, 'anotherkey', { mode: 0o600 });
+        return command.map((word) => (word.startsWith('--keyFile=') ? `--keyFile=${file}` : word));
+      }),
+  },
+  {
+    name: 'arbiter-cannot-acknowledge',
+    source: 'https://github.com/michaelklishin/quartz-mongodb/pull/185',
+    cause: 'The only secondary is down and the arbiter holds no data, so no write reaches a majority.',
+    writes: 'fail',
+    suspect: 'follower',
+    prepare: async ({ leader, follower, other, all, operator }) => {
+      const configure = (version: number, members: object[]): Promise<string> =>
+        admin(leader, { replSetReconfig: { _id: 'q', version, members }, force: true });
+      const withData = [leader, follower].map((member) => ({
+        _id: all.indexOf(member),
+        host: `${member.address}:27017`,
+      }));
+      await admin(leader, { setDefaultRWConcern: 1, defaultWriteConcern: { w: 'majority' } });
+      await configure(100, withData);
+      await wipe(other, operator);
+      await operator.start(other);
+      await configure(1_000_000, [
+        ...withData,
+        { _id: 3, host: `${other.address}:27017`, arbiterOnly: true },
+      ]);
+    },
+    inject: ({ follower, operator }) => operator.kill(follower),
   },
 ];

@@ -6,6 +6,7 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import { fillDisk } from '../../conformance/injections.ts';
 import type { Member } from '../../real/system.ts';
 import type { Case, Scene } from '../case.ts';
+import { restartOne } from '../restart-one.ts';
 
 export { secured } from '../../conformance/systems/nats.ts';
 
@@ -81,5 +82,20 @@ export const cases: readonly Case[] = [
       operator.hostOf(leader).drop(`ip saddr ${follower.address}`);
       operator.hostOf(follower).drop(`ip saddr ${leader.address}`);
     },
+  },
+  {
+    name: 'cluster-name-differs',
+    source: 'https://github.com/nats-io/nats-server/issues/2429',
+    cause: 'A server has come back with another cluster name, so the others reject its routes.',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    inject: (scene) =>
+      restartOne(scene, scene.follower, async (command) => {
+        const file = `${scene.follower.folder}/nats.conf`;
+        await writeFile(file, (await readFile(file, 'utf8')).replace('{ name: q,', '{ name: other,'));
+        return command;
+      }),
   },
 ];

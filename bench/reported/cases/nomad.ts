@@ -1,7 +1,8 @@
-import { writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 
 import { restartWith } from '../case.ts';
 import type { Case } from '../case.ts';
+import { restartOne } from '../restart-one.ts';
 
 export { secured } from '../../conformance/systems/nomad.ts';
 
@@ -17,5 +18,20 @@ export const cases: readonly Case[] = [
       await writeFile(file, JSON.stringify({ ports: { rpc: 4657 } }));
       await restartWith(scene, `-config=${file}`);
     },
+  },
+  {
+    name: 'server-in-wrong-region',
+    source: 'https://github.com/hashicorp/nomad/issues/1515',
+    cause:
+      'A server was set up with the wrong region, so it gossips with the others but is no peer of theirs.',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    inject: (scene) =>
+      restartOne(scene, scene.follower, async (command) => {
+        await rm(`${scene.follower.folder}/data`, { recursive: true });
+        return [...command, '-region=west'];
+      }),
   },
 ];

@@ -75,4 +75,24 @@ export const cases: readonly Case[] = [
       reconnect();
     },
   },
+  {
+    name: 'store-times-out',
+    source: 'https://github.com/patroni/patroni/issues/2167',
+    cause: 'Requests to the configuration store time out, so the primary demotes itself.',
+    writes: 'fail',
+    // In the report, the store was Consul and soon answered again.
+    inject: ({ all, operator }) => {
+      for (const member of all) operator.hostOf(member).drop('tcp sport 2379');
+    },
+  },
+  {
+    name: 'absent-synchronous-standby',
+    source: 'https://github.com/patroni/patroni/issues/3468',
+    cause: 'synchronous_standby_names names a standby that is gone, so every commit waits for it.',
+    writes: 'fail',
+    suspect: 'leader',
+    // The same setting as Patroni left behind.
+    inject: ({ leader }) =>
+      sql(leader, `ALTER SYSTEM SET synchronous_standby_names = 'gone'`, 'SELECT pg_reload_conf()'),
+  },
 ];

@@ -56,4 +56,12 @@ export const cases: readonly Case[] = [
         await call(leader, `rabbit_quorum_queue shrink_all ['rabbit@${address}']`);
     },
   },
+  {
+    name: 'disk-limit-too-high',
+    source: 'https://github.com/pmorelli92/bunnify/issues/115',
+    cause: 'disk_free_limit is higher than the free space, so the disk alarm blocks all publishers.',
+    writes: 'fail',
+    inject: ({ all }) =>
+      Promise.all(all.map((member) => call(member, 'rabbit_disk_monitor set_disk_free_limit ["16GB"]'))),
+  },
 ];

@@ -1,3 +1,6 @@
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { setTimeout as pause } from 'node:timers/promises';
+
 import { secured as withLeastRights } from '../../conformance/systems/redis.ts';
 import { ADMIN_PASSWORD, cli, command } from '../../real/redis.ts';
 import type { Secured } from '../../real/secured-system.ts';
@@ -91,6 +94,42 @@ export const cases: readonly Case[] = [
       const monitor = `MONITOR cache ${leader.address} 6379 2`;
       for (const line of ['REMOVE cache', monitor, 'SET cache down-after-milliseconds 2000'])
         for (const { address } of all) await command(secrets, address, 26_379, `SENTINEL ${line}`);
+    },
+  },
+  {
+    name: 'sentinels-share-id',
+    source: 'https://github.com/redis/redis/issues/5742',
+    cause:
+      'All Sentinels have the same myid, so they ignore each other and never replace the stopped master.',
+    writes: 'fail',
+    suspect: 'leader',
+    inject: async ({ all, leader, operator, secrets }) => {
+      for (const { address } of all) await cli(secrets, `-h ${address} -p 26379 SHUTDOWN`);
+      for (const member of all) {
+        const file = `${member.folder}/26379.conf`;
+        const copied = (await readFile(file, 'utf8'))
+          .replace(/^sentinel myid .*/m, `sentinel myid ${'a'.repeat(40)}`)
+          .replaceAll(/^sentinel known-sentinel .*/gm, '');
+        await writeFile(file, copied);
+        const [, sentinel = []] = await operator.system.programs(member, all);
+        operator.hostOf(member).start(sentinel, member.folder);
+      }
+      await pause(5000);
+      await cli(secrets, `-h ${leader.address} SHUTDOWN NOW`);
+    },
+  },
+  {
+    name: 'snapshot-not-permitted',
+    source: 'https://github.com/rommapp/romm/issues/1198',
+    cause: 'Redis may not write its snapshot file, and refuses writes since a background save failed.',
+    writes: 'fail',
+    // Permissions don't stop root, so a folder stands for the file with the wrong owner.
+    inject: async ({ all, secrets }) => {
+      for (const { address, folder } of all) {
+        await rm(`${folder}/dump.rdb`, { force: true });
+        await mkdir(`${folder}/dump.rdb`);
+        await cli(secrets, `-h ${address} BGSAVE SCHEDULE`);
+      }
     },
   },
 ];

@@ -1,6 +1,7 @@
 import { mkdir, readFile, rename } from 'node:fs/promises';
 
 import type { Case } from '../case.ts';
+import { restartOne } from '../restart-one.ts';
 
 export { secured } from '../../conformance/systems/vault.ts';
 
@@ -19,6 +20,22 @@ export const cases: readonly Case[] = [
       for (const pid of operator.hostOf(leader).pids())
         if ((await readFile(`/proc/${pid}/cmdline`, 'utf8')).includes('vault.json'))
           process.kill(pid, 'SIGHUP');
+    },
+  },
+  {
+    name: 'cluster-address-wrong',
+    source: 'https://github.com/jitsi/infra-configuration/pull/941',
+    cause:
+      'The servers advertise a cluster port on which nothing listens, so standbys can’t forward requests.',
+    writes: 'succeed', // the client follows a redirect
+    inject: async (scene) => {
+      for (const member of scene.all)
+        await restartOne(scene, member, (command) => [
+          'env',
+          `VAULT_CLUSTER_ADDR=https://${member.address}:444`,
+          ...command,
+        ]);
+      await scene.operator.awaitWrites();
     },
   },
 ];

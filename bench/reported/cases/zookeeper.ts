@@ -21,4 +21,18 @@ export const cases: readonly Case[] = [
       await operator.start(follower);
     },
   },
+  {
+    name: 'epoch-older-than-data',
+    source: 'https://github.com/strimzi/strimzi-kafka-operator/issues/8295',
+    cause: 'A server’s stored epoch is older than its last transaction, so it exits at every start.',
+    writes: 'succeed',
+    suspect: 'follower',
+    margin: 0,
+    needed: 'other',
+    inject: async ({ follower, operator }) => {
+      await operator.kill(follower);
+      await writeFile(`${follower.folder}/data/version-2/currentEpoch`, '0');
+      await operator.start(follower);
+    },
+  },
 ];

@@ -54,8 +54,8 @@ export const cases: readonly Case[] = [
   },
   {
     name: 'node-id-copied',
-    source: 'https://github.com/hashicorp/consul/issues/8720',
-    cause: 'A newly provisioned node has the same node ID as a running server, so its join is refused.',
+    source: 'https://github.com/hashicorp/consul/issues/13037',
+    cause: 'A new server has the same node ID as a running one, and is let in although the two conflict.',
     writes: 'succeed',
     suspect: 'follower',
     margin: 0,

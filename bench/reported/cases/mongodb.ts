@@ -1,5 +1,6 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
 
 import { wipe } from '../../conformance/injections.ts';
 import { delaySyncs, STALLED_MS } from '../../harness/slow-disk.ts';
@@ -112,7 +113,8 @@ export const cases: readonly Case[] = [
     cause: 'The only secondary is down and the arbiter holds no data, so no write reaches a majority.',
     writes: 'fail',
     suspect: 'follower',
-    prepare: async ({ leader, follower, other, all, operator }) => {
+    // With an arbiter the cluster is at risk, so it can't be the healthy start.
+    inject: async ({ leader, follower, other, all, operator }) => {
       const configure = (version: number, members: object[]): Promise<string> =>
         admin(leader, { replSetReconfig: { _id: 'q', version, members }, force: true });
       const withData = [leader, follower].map((member) => ({
@@ -127,7 +129,8 @@ export const cases: readonly Case[] = [
         ...withData,
         { _id: 3, host: `${other.address}:27017`, arbiterOnly: true },
       ]);
+      await pause(15_000);
+      await operator.kill(follower);
     },
-    inject: ({ follower, operator }) => operator.kill(follower),
   },
 ];

@@ -115,7 +115,7 @@ export const createLinkMemory = (listsConnected = false, staleMs: Readonly<Recor
         recent
           .flatMap((report) =>
             peersOf(report)
-              .filter(counts)
+              .filter((peer) => peer !== report.node && counts(peer))
               .map((peer): BrokenLink => ({ from: peer, to: report.node, by: 'member' })),
           )
           .sort((a, b) => (`${a.from} ${a.to}` < `${b.from} ${b.to}` ? -1 : 1));

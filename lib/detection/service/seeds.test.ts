@@ -265,4 +265,6 @@ test('a list that calls the members by their other ids changes nothing', async (
   const peer = { id: '127.0.0.1:4647', otherId: null, name: null, isLearner: false, urls: [], peerUrls: [] };
   assert.equal(seeds.follow('kv', [peer]), false);
   assert.deepEqual(seeds.known()?.members, members);
+  seeds.follow('kv', [{ ...peer, id: 'i1', otherId: peer.id }]);
+  assert.equal(seeds.known()?.members?.[0]?.name, 'a', 'a list without names renames nobody');
 });

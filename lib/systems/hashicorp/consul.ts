@@ -53,7 +53,8 @@ export const consul: System = {
       // The score rises with each gossip probe that gets no answer at all, and falls with each success.
       isUnanswered: { json: 'Stats.serf_lan.health_score', map: { 0: false, 1: false }, mapDefault: true },
     },
-    configuration: configurationRules({ json: 'Node' }),
+    // A server gives that name to those that it doesn't know by gossip.
+    configuration: configurationRules({ json: 'Node', map: { '(unknown)': null } }),
   },
   termKind: 'term',
   leadership: 'named',

@@ -28,6 +28,13 @@ const report = (groups: ReplicationGroups, node: string, at: number, seen: reado
 const query: GroupsQuery = { cluster: 'events', state: null, name: null, sort: 'worst', from: 0, limit: 10 };
 
 void describe('replication groups', () => {
+  void test('a member that has lost the other replicas doesn’t make their group look whole', () => {
+    const groups = make();
+    report(groups, 'kafka-1', 0, [group('orders', '1', 2)]);
+    report(groups, 'kafka-2', 1, [group('orders', '2', 1, 1)]);
+    assert.equal(groups.summary()?.worst[0]?.state, 'under-replicated');
+  });
+
   void test('one that has no leader and misses replicas is counted for each of its problems', () => {
     const groups = make();
     assert.equal(groups.summary(), null);

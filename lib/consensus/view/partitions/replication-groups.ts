@@ -197,17 +197,18 @@ const OWN_MS = 15_000;
 const merged = (reports: readonly Report[], resolve: (id: string) => NodeId): ReplicationGroup[] => {
   const found = new Map<
     string,
-    { readonly group: ReplicationGroup; readonly isOwn: boolean; readonly at: Ms }
+    { readonly group: ReplicationGroup; readonly weight: number; readonly at: Ms }
   >();
-  for (const { node, groups, at } of reports.toSorted(
+  for (const { node, groups, at, isLost } of reports.toSorted(
     (a, b) => Number(b.isLost ?? 0) - Number(a.isLost ?? 0) || a.at - b.at,
   ))
     for (const seen of groups) {
       const leader = seen.leader === null ? null : resolve(seen.leader);
-      const isOwn = leader === node;
+      // A member that hasn't met the other replicas since its start may call itself the only one.
+      const weight = (seen.replicas > 1 && isLost !== true ? 2 : 0) + (leader === node ? 1 : 0);
       const before = found.get(seen.id);
-      if (isOwn || before?.isOwn !== true || at - before.at > OWN_MS)
-        found.set(seen.id, { group: { ...seen, leader, state: stateOf(seen) }, isOwn, at });
+      if (before === undefined || weight >= before.weight || at - before.at > OWN_MS)
+        found.set(seen.id, { group: { ...seen, leader, state: stateOf(seen) }, weight, at });
     }
   return [...found.values()].map(({ group }) => group);
 };

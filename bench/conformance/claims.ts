@@ -26,8 +26,14 @@ export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
   connections: ['why.connection-limit', 'why.clients-refused'],
   certificate: ['why.certificate-expired'],
   login: ['why.login-refused'],
-  'lost-files': ['why.data-lost', 'why.groups-lost', 'why.member-lost', 'state.vault.uninitialized'],
-  split: ['why.split'],
+  'lost-files': [
+    'why.data-lost',
+    'why.foreign',
+    'why.groups-lost',
+    'why.member-lost',
+    'state.vault.uninitialized',
+  ],
+  split: ['why.split', 'why.foreign'],
   'no-group': ['why.no-group', 'why.dissolved'],
 };
 
@@ -53,6 +59,7 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
   'next.login': ['login'],
   'next.replace': ['lost-files'],
   'next.vault.join': ['lost-files'],
+  'next.foreign': ['split', 'lost-files'],
   'next.restore': ['lost-files'],
   'next.split-brain': ['split'],
   'next.bootstrap': ['no-group'],

@@ -23,7 +23,7 @@ export interface Expected {
   readonly writes: 'succeed' | 'fail' | 'vary';
   /** The verdict or an alert must name this member. */
   readonly suspect?: Role;
-  /** A backup looks the same, so the verdict may stay `healthy` for some hours. */
+  /** A backup or a usual setup looks the same, so the verdict may stay `healthy`. */
   readonly isRoutine?: true;
   /** The pessimistic margin. */
   readonly margin?: number;

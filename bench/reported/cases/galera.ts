@@ -32,6 +32,7 @@ export const cases: readonly Case[] = [
   },
   {
     name: 'member-left-read-only',
+    isRoutine: true,
     source: 'https://github.com/inverse-inc/packetfence/issues/2593',
     cause: 'A script has set read_only on a member by mistake, so that member refuses its clients’ writes.',
     writes: 'succeed', // the client moves on to the next member

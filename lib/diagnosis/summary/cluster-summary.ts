@@ -106,7 +106,11 @@ const inferredFor = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatu
     const isGone = node?.state === 'down' && node.failure === undefined;
     return node === undefined || (!isGone && (first.subjects.length === 0 || first.subjects.includes(id)));
   };
-  return diagnosis.nodes.every(isTold) ? null : diagnosis;
+  // Those that only miss such a member have no fault of their own.
+  const isWell = (id: NodeId): boolean =>
+    nodeOf(id)?.state === 'up' && (nodeOf(id)?.conditions ?? []).length === 0;
+  const { nodes } = diagnosis;
+  return nodes.every((id) => isTold(id) || (isWell(id) && nodes.some(isTold))) ? null : diagnosis;
 };
 
 /** Whether the cause quotes the same error as the verdict, or names the fault that this error states. */

@@ -73,6 +73,20 @@ test('read_only stops writes only if all servers have it', () => {
   assert.deepEqual([levelWith([2, 3]), levelWith([1, 2, 3])], ['healthy', 'lost']);
 });
 
+test('a single server that is read-only is named', () => {
+  const { last } = after((i) => ({ ...inView(i, [1, 2, 3]), read_only: i === 2 ? 'ON' : 'OFF' }));
+  assert.match(last, /^n2 is read-only/);
+});
+
+test('a server with another cluster id is said to belong to another cluster', () => {
+  const { last } = after((i) =>
+    i === 3
+      ? { ...outside(i, [3]), wsrep_cluster_state_uuid: 'b' }
+      : { ...inView(i, [1, 2]), wsrep_cluster_state_uuid: 'a' },
+  );
+  assert.match(last, /^n3 belongs to another cluster: b, and not a\..* compare the configuration/);
+});
+
 test('a bootstrap is advised at the server with the newest data', () => {
   assert.match(after((i) => outside(i, [1, 2, 3], i === 2 ? 101 : 100)).last, /bootstrap one from n2, which/);
   const killed = { n1: 0, n2: 0 };

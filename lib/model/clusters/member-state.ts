@@ -20,6 +20,8 @@ export interface MemberState<Code extends string = string> {
    * - `failover`: the cluster works, but doesn't replace what fails.
    */
   readonly stops?: 'writes' | 'some-work' | 'failover';
+  /** It is deliberate, and some clusters keep it for good. So it is named, but never becomes a fault. */
+  readonly mayLast?: true;
   /** A message with `nodes` and `count` that says what it means. Absent: a general one. */
   readonly meaning?: Code;
   /** Such a message for the system's own remedy, if there is just one. */

@@ -23,7 +23,7 @@ const status: Rules<'isReadOnly'> = {
   commitIndex: { field: 'appliedIndex' },
   alarms: { strings: 'alarms[*]' },
   ...channelRules,
-  isReadOnly: { json: 'isReadOnly' },
+  isReadOnly: { json: 'states.read_only', map: { OFF: false }, mapDefault: true },
   refusal: [
     { strings: 'alarms[*]', match: '^(not ready)$', as: 'loading' },
     // A standby is read-only on purpose.

@@ -7,6 +7,12 @@ const JOINING: ListedState = { ...IDLE, is: 'passing', meaning: 'state.joining' 
 const TRANSFER_FAILED: ListedState = { ...IDLE, is: 'fault', meaning: 'state.galera.transfer-failed' };
 /** Flow control doesn't wait for it, so it may fall behind or hold a lock. */
 const DESYNCED: ListedState = { ...IDLE, is: 'deliberate', votes: true, meaning: 'state.galera.desynced' };
+const READ_ONLY: ListedState = {
+  ...WORKING,
+  is: 'deliberate',
+  mayLast: true,
+  meaning: 'state.galera.read-only',
+};
 const REJECTING: ListedState = {
   ...WORKING,
   is: 'deliberate',
@@ -45,6 +51,8 @@ const VALUES: Readonly<Record<string, StateValues>> = {
     Disconnected: { ...IDLE, is: 'fault', meaning: 'state.left' },
   },
   wsrep_desync: { OFF: WORKING, ON: DESYNCED },
+  // Many clusters write to one server. The field `refusal` reports that all are read-only.
+  read_only: { OFF: WORKING, ON: READ_ONLY, NO_LOCK: READ_ONLY, NO_LOCK_NO_ADMIN: READ_ONLY },
   wsrep_reject_queries: { NONE: WORKING, ALL: REJECTING, ALL_KILL: REJECTING },
   wsrep_on: {
     ON: WORKING,

@@ -13,7 +13,6 @@ export interface GaleraStatus {
   readonly state: string;
   /** The variables that `states.ts` lists. */
   readonly states: Readonly<Record<string, string>>;
-  readonly isReadOnly: boolean;
   /** The number of the primary component's view. */
   readonly view: string | null;
   readonly size: number | null;
@@ -29,7 +28,7 @@ export type Variables = ReadonlyMap<string, string>;
 
 /** What to ask a server. Neither needs any privileges. */
 export const STATUS_QUERY = "SHOW GLOBAL STATUS LIKE 'wsrep\\_%'";
-const SETTINGS = ['wsrep_node_name', 'wsrep_provider_options', 'read_only', ...STATE_NAMES];
+const SETTINGS = ['wsrep_node_name', 'wsrep_provider_options', ...STATE_NAMES];
 export const SETTINGS_QUERY = `SHOW GLOBAL VARIABLES WHERE Variable_name IN ('${SETTINGS.join("', '")}')`;
 
 /** Shorter pauses are usual when a node is a little slower than the others. */
@@ -79,7 +78,6 @@ export const createStatusReader = () => {
       isPrimary,
       state: isPrimary ? valueOf('local_state_comment') : valueOf('cluster_status'),
       states: Object.fromEntries([...variables].filter(([name]) => STATE_NAMES.includes(name))),
-      isReadOnly: (variables.get('read_only') ?? 'OFF') !== 'OFF',
       view: isPrimary ? valueOf('cluster_conf_id') : null,
       size: size > 0 ? size : null,
       weight: weight === undefined ? 1 : Number(weight),

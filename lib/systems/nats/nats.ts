@@ -22,8 +22,18 @@ const alone: Rules<'isAlone' | 'ownName'> = {
   ownName: { join: [{ field: 'isAlone' }, { json: 'server_name' }], capture: '^true (.+)$' },
 };
 
+/** With gateways or leaf nodes, the meta group may span several clusters, and so has no one name. */
+const group: Rules = {
+  groupId: {
+    derive: ({ clusterName, hasFarPeers }) =>
+      typeof clusterName === 'string' && hasFarPeers !== true ? clusterName : null,
+  },
+};
+
 /** `/varz` responds as long as the server runs. Others call it by its name, or by an id that changes with every start. */
-const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections' | 'listensAt' | 'hasFarPeers'> = {
+const varz: Rules<
+  'name' | 'port' | 'connections' | 'maxConnections' | 'listensAt' | 'hasFarPeers' | 'clusterName'
+> = {
   name: { json: 'server_name' },
   memberId: { field: 'name' },
   otherId: { json: 'server_id' },
@@ -41,6 +51,7 @@ const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections' | 'listensA
     json,
     map: { '~.*': true },
   })),
+  clusterName: { json: 'cluster.name' },
   states: { table: VARZ_STATES },
   startedAt: { json: 'start', ms: 'time' },
   connections: { json: 'connections' },
@@ -62,6 +73,7 @@ const varz: Rules<'name' | 'port' | 'connections' | 'maxConnections' | 'listensA
  * their names. Only the leader knows when it last heard from each peer.
  */
 const raftz: Rules = {
+  ...group,
   memberId: { json: '[*]._meta_.id' },
   leader: { json: '[*]._meta_.leader' },
   // JetStream shuts itself down when its disk is full, and the server goes on without it.
@@ -110,6 +122,7 @@ const raftz: Rules = {
  * leader without a quorum may name itself for ever.
  */
 const meta: Rules = {
+  ...group,
   memberId: { json: 'server_name' },
   ...alone,
   leader: [{ json: 'jetstream.meta.leader' }, { field: 'ownName' }],
@@ -221,8 +234,8 @@ export const nats: System = {
   electionTimeoutMs: 5000,
   peerSilenceMs: 5000,
   commands: {
-    requests: 'curl localhost:8222/healthz',
-    replication: 'curl localhost:8222/healthz',
-    election: 'curl localhost:8222/jsz',
+    requests: 'GET /healthz',
+    replication: 'GET /healthz',
+    election: 'GET /jsz',
   },
 };

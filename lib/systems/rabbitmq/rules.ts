@@ -13,9 +13,10 @@ export const rules = [
   alarmRule('rabbitmq', 'disk space', 'node', {
     name: 'RabbitmqDiskAlarm',
     severity: 'critical',
-    summary: '{{ $labels.cluster }} blocks publishers: the disk of {{ $labels.node }} is nearly full.',
+    summary:
+      '{{ $labels.cluster }} blocks publishers: {{ $labels.node }} has less free disk space than its limit.',
     description:
-      'Less than `disk_free_limit` is free. Until there is more, no publisher of the whole cluster can send. Free some space, or let consumers empty long queues.',
+      'Less than `disk_free_limit` is free. Until there is more, no publisher of the whole cluster can send. Free some space, let consumers empty long queues, or lower a limit that is too high.',
   }),
   alarmRule('rabbitmq', 'file descriptors', 'node', {
     name: 'RabbitmqFileDescriptorAlarm',

@@ -1,7 +1,10 @@
 import { message } from '#lib/messages/message.ts';
+import { asWords } from '#lib/model/clusters/member-state.ts';
 
+import type { Statement } from '#lib/consensus/readings/statement.ts';
 import { CLUSTER_DEGRADED } from '../alerts.ts';
-import type { Facts } from '../facts.ts';
+import { reported } from '../facts.ts';
+import type { Facts, ReportedFacts } from '../facts.ts';
 import { about, cause, directCause, naming, unexplained } from '../kind.ts';
 import type { Cause } from '../kind.ts';
 
@@ -20,7 +23,13 @@ const counting = (than: 'fewer' | 'more'): Pick<Cause, 'find' | 'why' | 'past'> 
   };
 };
 
-/** The system's own counts, where they contradict what Quorate sees. */
+/** Any other address with another id was given by mistake, and isn't missed. */
+const foreignIn = ({ view, cluster }: ReportedFacts): readonly Statement[] => {
+  const expected = [...cluster.members.map(({ node }) => node), ...(cluster.size?.missing ?? [])];
+  return view.evidence.foreign.filter(({ node }) => expected.includes(node));
+};
+
+/** The system's own counts and ids, where they contradict what Quorate sees. */
 export const COUNTS = {
   'clients-refused': directCause({
     meaning:
@@ -30,6 +39,26 @@ export const COUNTS = {
     past: { 'why.clients-refused': 'past.connection-limit' },
     alerts: [CLUSTER_DEGRADED],
     next: (subjects) => message('next.connection-limit', naming(subjects)),
+  }),
+  foreign: cause({
+    meaning: 'A member reports another cluster id than the others.',
+    effect: 'weakens',
+    find: reported((facts) => {
+      const found = about(foreignIn(facts));
+      return found && { ...found, isBestCause: true };
+    }),
+    why: reported((facts, { nodes, count }) =>
+      message('why.foreign', {
+        nodes,
+        count,
+        own: asWords(foreignIn(facts)[0]?.groupId ?? ''),
+        expected: asWords(facts.view.evidence.fresh.flatMap(({ groupId }) => groupId ?? [])[0] ?? ''),
+      }),
+    ),
+    past: { 'why.foreign': 'past.foreign' },
+    canBePlanned: true,
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.foreign', { nodes }),
   }),
   'counts-fewer': cause({
     meaning: 'For 30 s, a member has counted fewer members than report to Quorate.',

@@ -155,17 +155,25 @@ export const STATE_SYMPTOMS = {
   }),
 };
 
+const isTemporary = (seen: StateSeen): boolean => isRoutine(seen) && seen.state?.mayLast !== true;
+
 export const STATE_NOTES = {
   'state-forgotten': cause({
     meaning: 'The finding `state-routine` has lasted for six hours.',
-    find: (facts) => lastedMs(facts, 'state-routine') >= FORGOTTEN_MS && statesWhere(facts, isRoutine),
+    find: (facts) => lastedMs(facts, 'state-routine') >= FORGOTTEN_MS && statesWhere(facts, isTemporary),
     ...remedied(findOut),
   }),
   'state-routine': cause({
     meaning:
       'A member reports a state that is expected now and then, such as for a backup. It keeps its vote.',
     effect: 'none',
-    find: (facts) => statesWhere(facts, isRoutine),
+    find: (facts) => statesWhere(facts, isTemporary),
+    why: (_facts, evidence) => meaningOf(evidence),
+  }),
+  'state-lasting': cause({
+    meaning: 'A member reports a switch that some clusters leave on for good. It keeps its vote.',
+    effect: 'none',
+    find: (facts) => statesWhere(facts, ({ state }) => state?.mayLast === true),
     why: (_facts, evidence) => meaningOf(evidence),
   }),
 };

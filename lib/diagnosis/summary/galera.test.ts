@@ -73,6 +73,21 @@ test('read_only stops writes only if all servers have it', () => {
   assert.deepEqual([levelWith([2, 3]), levelWith([1, 2, 3])], ['healthy', 'lost']);
 });
 
+test('waiting is advised for a server that joins, unless it is cut off', () => {
+  const joining = (members: number[]) =>
+    after((i) =>
+      i === 3
+        ? {
+            ...inView(i, members),
+            wsrep_local_state_comment: 'Joined',
+            wsrep_cluster_status: members.length > 1 ? 'Primary' : 'non-Primary',
+          }
+        : inView(i, members.length > 1 ? members : [1, 2]),
+    ).last;
+  assert.match(joining([1, 2, 3]), /wait for n3/);
+  assert.doesNotMatch(joining([3]), /wait for/);
+});
+
 test('a single server that is read-only is named', () => {
   const { last } = after((i) => ({ ...inView(i, [1, 2, 3]), read_only: i === 2 ? 'ON' : 'OFF' }));
   assert.match(last, /^n2 is read-only/);

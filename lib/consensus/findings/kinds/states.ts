@@ -62,6 +62,11 @@ const statesThatAre =
   (facts: Facts): Evidence[] =>
     statesWhere(facts, (seen) => seen.state !== null && natures.includes(seen.state.is) && !isRoutine(seen));
 
+const isCutOff = ({ cluster }: Facts, { subjects = [] }: Evidence): boolean =>
+  cluster.brokenLinks.some(
+    ({ from, to, by }) => by === 'member' && [from, to].some((node) => subjects.includes(node)),
+  );
+
 const meaningOf = ({ nodes, count, state }: Pick<StepParams, 'nodes' | 'count' | 'state'>): Text => ({
   code: state?.meaning ?? 'state.unusual',
   params: { nodes, count },
@@ -143,7 +148,11 @@ export const STATE_SYMPTOMS = {
   }),
   'state-passing': cause({
     meaning: 'For some seconds, a member has reported that it is starting, joining or stopping.',
-    find: statesThatAre('passing'),
+    // Waiting doesn't help a member that can't reach the others, and the broken link says more.
+    find: (facts) =>
+      statesThatAre('passing')(facts).filter(
+        (found) => found.isBestCause === true || !isCutOff(facts, found),
+      ),
     ...remedied(({ nodes }) => message('next.wait', { nodes })),
   }),
   'state-symptom': cause({

@@ -22,6 +22,7 @@ import { createConnector } from '#lib/runtime/network/connector.ts';
 import { detectSystem } from '#lib/targets/detect-system.ts';
 
 import { assertCharts } from '../testdata/charts.ts';
+import { responding, sentinels as group } from '../testdata/responses.ts';
 import { simulate } from '../testdata/simulate.ts';
 import { redis } from './redis.ts';
 
@@ -429,6 +430,22 @@ void test('a sentinel that comes back alone doesn’t replace the others, even i
   });
   assert.ok(['sentinel2', 'sentinel3', 'redis1'].every((name) => members.some(({ node }) => node === name)));
   assert.equal(leader?.node, 'redis1');
+});
+
+void test('nor does one that meets the others again, but knows only one server', () => {
+  const lists: unknown[] = [];
+  simulate(redis, {
+    port: 7000,
+    members: 6,
+    endMs: 5000,
+    respond: responding((i, request, tMs) => {
+      const usual = String(group({})(i, request, tMs));
+      const replicas = /\*2\r\n\*8[^]*?(?=\*2\r\n\*8)/;
+      return i === 6 && tMs > 0 ? usual.replace(replicas, '*0\r\n') : usual;
+    }),
+    inspect: ({ groups }) => void lists.push(groups.get('simulated')?.listed()?.length),
+  });
+  assert.equal(lists.at(-1), 6);
 });
 
 void test('it is unknown whether writes work if only the sentinels reach the master', () => {

@@ -4,7 +4,7 @@ import type { ListedState } from '#lib/consensus/readings/states.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { isMembers } from '#lib/model/clusters/reading.ts';
+import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 
 const WITHOUT_MASTER: ListedState = {
@@ -37,7 +37,10 @@ export const withOutsideMaster = (
   if (isOutside && sentinels.length === 0 && fields.sources != null)
     return changed({ role: 'leader', leader: null, states: null, standby: null });
   const own = { sources: null, runningSources: null };
-  if (!isOutside || fields.standby !== 'detached') return changed(own);
+  const isHeard = sentinels.some(
+    ({ peers }) => isPeers(peers) && peers.some(({ id, up }) => id === master && up === true),
+  );
+  if (!isOutside || isHeard || fields.standby !== 'detached') return changed(own);
   // Sentinels learn of replicas only from the master.
   const isListed = sentinels.some(
     ({ members: listed }) => isMembers(listed) && listed.some(({ id }) => resolve(id) === reading.node),

@@ -127,11 +127,12 @@ export const createMembership = (
       isConfirmed ||= isListed && next !== roster && fresh.some(({ voters }) => voters !== null);
       if (next !== roster || listed === null || !isListed || unstarted.length > 0) {
         roster = next;
-        listed =
-          fresh
-            .filter(({ voters }) => voters !== null && (!isListed || sameSet(voters, next.voters)))
-            .flatMap(listOf)
-            .at(-1) ?? listed;
+        const lists = fresh
+          .filter(({ voters }) => voters !== null && (!isListed || sameSet(voters, next.voters)))
+          .flatMap(listOf);
+        // A sentinel that has lost its files meets the other sentinels again, but perhaps none of their servers.
+        if (QUORUM[rule].hasSentinels) lists.sort((a, b) => a.length - b.length);
+        listed = lists.at(-1) ?? listed;
       }
       unstarted = (listed ?? [])
         .filter(isUnstarted)

@@ -15,7 +15,7 @@ import type { Cause, CauseKind } from './cause.ts';
 import type { Atom } from './evidence.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis, Ended } from './diagnose.ts';
-import { isGuess, withFailingChecks } from './failing-checks.ts';
+import { isGuess, isOutdated, withFailingChecks } from './failing-checks.ts';
 import { gather, scopeOf } from './gather.ts';
 import { correctionOf, headlineOf } from './headline.ts';
 import type { HeadlineInput } from './headline.ts';
@@ -87,6 +87,7 @@ const reportable = (
       isConfirmed &&
       !isMissing &&
       !isGuess(cause, statuses) &&
+      !isOutdated(cause, statuses) &&
       !isPlanned(cause, statuses) &&
       !isOwn(cause.kind) &&
       !(

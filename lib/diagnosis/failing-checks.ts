@@ -35,6 +35,11 @@ export const isGuess = ({ kind, subjects, others }: Cause, nodes: Projection['no
   );
 };
 
+/** Whether a cause says that nodes reject their checks, although they pass them again. Its evidence takes a while to fade. */
+export const isOutdated = ({ kind, subjects }: Cause, nodes: Projection['nodes']): boolean =>
+  kind === 'rejected' &&
+  subjects.every((id) => nodes.get(id)?.state === 'up' && nodes.get(id)?.conditions === undefined);
+
 /** Members also reject a login while they start, or after they have lost their data. So their log comes first. */
 const nextOf = ({ kind, error }: CheckFailure, isJob: boolean) => {
   if (kind === 'unheard') return 'next.push';

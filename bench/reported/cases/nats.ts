@@ -87,7 +87,8 @@ export const cases: readonly Case[] = [
     name: 'cluster-name-differs',
     source: 'https://github.com/nats-io/nats-server/issues/2429',
     cause: 'A server has come back with another cluster name, so the others reject its routes.',
-    writes: 'succeed',
+    // They fail for the clients of that server.
+    writes: 'vary',
     suspect: 'follower',
     margin: 0,
     needed: 'other',

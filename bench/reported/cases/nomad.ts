@@ -24,7 +24,8 @@ export const cases: readonly Case[] = [
     source: 'https://github.com/hashicorp/nomad/issues/1515',
     cause:
       'A server was set up with the wrong region, so it gossips with the others but is no peer of theirs.',
-    writes: 'succeed',
+    // They fail for the clients of that server.
+    writes: 'vary',
     suspect: 'follower',
     margin: 0,
     needed: 'other',

@@ -104,6 +104,19 @@ test('two of them aren’t taken for one side of a partition', () => {
   assert.match(last, /closed and opened again.* logs of n2, n3 and of the other members/);
 });
 
+test('a member that passes its checks again isn’t said to reject them', () => {
+  const denied = { outcome: 'http-status', status: 403, error: '/ answered 403' } as const;
+  const { all, last } = explained({
+    endMs: 17_000,
+    respond: (id, _target, tMs) => {
+      if (id !== 'n3' || tMs < 0) return status(id, tMs);
+      return tMs < 9000 ? denied : status(id, 0);
+    },
+  });
+  assert.match(all, /rejecting/);
+  assert.doesNotMatch(last, /rejecting/);
+});
+
 test('the network isn’t blamed for a member that closes our connections', () => {
   const { last } = explained({
     endMs: 40_000,

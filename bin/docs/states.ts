@@ -56,7 +56,7 @@ export const statesPage = (): string =>
         ['fault', 'It gives the state as the cause.'],
       ],
     ),
-    'A passing or deliberate state in which the member still votes, such as a backup, leaves the cluster healthy for six hours. A value that Quorate doesn’t know makes the cluster degraded, and ok-to-stop doesn’t count on that member.',
+    'A passing or deliberate state in which the member still votes, such as a backup, leaves the cluster healthy for six hours. A read-only Galera server does so for good. A value that Quorate doesn’t know makes the cluster degraded, and ok-to-stop doesn’t count on that member.',
     ...SYSTEMS.toSorted((a, b) => a.name.localeCompare(b.name, 'en')).flatMap((system) => {
       const rows = rowsOf(system);
       return rows.length === 0

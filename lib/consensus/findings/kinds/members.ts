@@ -1,5 +1,4 @@
 import { message } from '#lib/messages/message.ts';
-import type { MessageCode } from '#lib/messages/message.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
@@ -31,8 +30,10 @@ const MEMBER_DIVERGED: FindingAlert = {
 
 const linksBetweenMembers = ({ cluster }: Facts) => cluster.brokenLinks.filter(({ by }) => by === 'member');
 
+const CONNECTION_STEPS = ['next.own-error', 'next.listener', 'next.connections'] as const;
+
 /** A member that answers, if only with a refusal, can be reached. */
-const stepForConnection = ({ isTurnedAway, error = '' }: ClientResult): MessageCode => {
+const stepForConnection = ({ isTurnedAway, error = '' }: ClientResult): (typeof CONNECTION_STEPS)[number] => {
   if (isTurnedAway === true) return 'next.own-error';
   return error.includes('ECONNREFUSED') ? 'next.listener' : 'next.connections';
 };
@@ -63,7 +64,8 @@ export const MEMBER_FAULTS = {
     past: { 'why.no-connections': 'past.no-connections' },
     canBePlanned: true,
     alerts: [MEMBER_NOT_SERVING],
-    next: ({ nodes, state }) => ({ code: state?.remedy ?? 'next.connections', params: { nodes } }),
+    next: ({ nodes, state }) =>
+      message(CONNECTION_STEPS.find((code) => code === state?.remedy) ?? 'next.connections', { nodes }),
   }),
   diverged: cause({
     meaning: 'A member has applied the same log as the majority, but has other data.',

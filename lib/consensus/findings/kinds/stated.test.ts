@@ -160,8 +160,11 @@ test('a master without a log on disk isn’t restarted until it has been replace
   assert.match(adviceFor({ ...given, states: 'udu' }, 'redis'), /bring back n2/);
 });
 
-test('a group whose members are all down must be bootstrapped', () => {
-  const down = { states: 'ddd', leader: 'none' } as const;
+test('a group whose members have all stopped must be bootstrapped, unlike one that is silent', () => {
+  const silent = { states: 'ddd', leader: 'none' } as const;
+  const crashed = { isCrashed: true };
+  const down = { ...silent, seen: { n1: crashed, n2: crashed, n3: crashed } };
+  assert.match(adviceFor({ ...silent, rule: 'component' }, 'galera'), /bring back/);
   assert.match(adviceFor({ ...down, rule: 'component' }, 'galera'), /galera_new_cluster/);
   assert.match(
     adviceFor({ ...down, rule: 'view' }, 'mysql-group-replication'),

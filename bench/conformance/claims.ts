@@ -2,6 +2,7 @@
 export type Claim =
   | 'stopped'
   | 'frozen'
+  | 'unreachable'
   | 'host'
   | 'peer-link'
   | 'client-path'
@@ -18,7 +19,8 @@ export type Claim =
 export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
   stopped: ['cause.process-gone.refused', 'cause.restart', 'why.holder-stopped', 'why.volatile'],
   frozen: ['cause.frozen', 'why.hangs'],
-  host: ['cause.unreachable', 'cause.unreachable.host', 'cause.host-gone'],
+  unreachable: ['cause.unreachable', 'cause.unreachable.host'],
+  host: ['cause.host-gone'],
   'peer-link': ['why.links', 'cause.partition.members', 'cause.partition', 'cause.one-way'],
   'client-path': ['why.withheld', 'cause.partition.monitor'],
   'slow-disk': ['why.slow-disk'],
@@ -46,6 +48,8 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
   'next.suspect': ['stopped', 'frozen', 'client-path'],
   'next.members': ['stopped', 'frozen', 'peer-link'],
   'next.replicas': ['stopped', 'frozen', 'peer-link'],
+  'next.host': ['unreachable'],
+  'next.host.host': ['unreachable'],
   'next.links': ['peer-link'],
   'next.peers': ['peer-link'],
   'next.path': ['client-path'],

@@ -15,7 +15,7 @@ const TRUTHS: Readonly<Record<string, readonly [cause: Claim, ...consequences: C
   'lost-quorum': ['stopped', 'no-group'],
   'cut-off': ['peer-link'],
   'replication-port': ['peer-link'],
-  'client-port': ['client-path'],
+  'client-port': ['client-path', 'unreachable'],
   'stalled-disk': ['slow-disk', 'frozen'],
   'slow-disk': ['slow-disk', 'frozen'],
   'no-connections': ['connections', 'frozen'],

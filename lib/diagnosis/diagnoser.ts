@@ -82,12 +82,17 @@ const reportable = (
   statuses: Projection['nodes'],
 ): Diagnosis => {
   const heard = new Set(nodes.flatMap(({ peers }) => peers.flatMap(({ id, up }) => (up === true ? id : []))));
+  // One cause is likelier than several frozen processes, but a host that takes connections is neither gone nor cut off.
+  const isRefuted = ({ kind, subjects }: Cause): boolean =>
+    (kind === 'host-gone' || kind === 'cut-off') &&
+    nodes.some(({ id, accepts }) => accepts === true && subjects.includes(id));
   return diagnosis.filter(
     ({ isConfirmed, isMissing, cause }) =>
       isConfirmed &&
       !isMissing &&
       !isGuess(cause, statuses) &&
       !isOutdated(cause, statuses) &&
+      !isRefuted(cause) &&
       !isPlanned(cause, statuses) &&
       !isOwn(cause.kind) &&
       !(

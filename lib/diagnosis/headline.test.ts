@@ -73,7 +73,7 @@ const silent = new Evidence().mute('n3').silence(['n3']).say('peer', 'down', ['n
 says(
   'a silent host and a broken network look the same, and the sentence says so',
   silent,
-  'kv-3 has been unreachable since 06:06:43: host-3 or its network is probably down. Next: check host-3 and its network.',
+  'kv-3 has been unreachable since 06:06:43: host-3 is probably down, or the network or a firewall is in the way. Next: check host-3 and its network.',
 );
 says(
   'without a word on the host the process may be to blame as well',

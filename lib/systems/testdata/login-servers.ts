@@ -45,14 +45,14 @@ export const SERVERS = {
       if (!path.startsWith('/v3/')) return [['/metrics', '/health'].includes(path) ? 200 : 404];
       return authorization === undefined ? [400, '{"message":"etcdserver: user name is empty"}'] : [200];
     }),
-  /** Four-letter words get one line. Any record of ZooKeeper's protocol gets one of zeros, which is a success. */
+  /** Four-letter words get one line. Each record of ZooKeeper's protocol gets its id and zeros, which is a success. */
   zookeeper: () =>
     listen((socket) =>
-      socket.on('data', (bytes: Buffer) =>
-        bytes[0] === 0 && bytes[1] === 0
-          ? socket.write(Buffer.concat([Buffer.of(0, 0, 0, 16), Buffer.alloc(16)]))
-          : socket.end('?\n'),
-      ),
+      socket.on('data', (bytes: Buffer) => {
+        if (bytes[0] !== 0 || bytes[1] !== 0) return void socket.end('?\n');
+        for (let at = 0; at + 8 <= bytes.length; at += 4 + bytes.readUInt32BE(at))
+          socket.write(Buffer.concat([Buffer.of(0, 0, 0, 16), bytes.subarray(at + 4, at + 8), Buffer.alloc(12)]));
+      }),
     ),
   redis: () =>
     listen((socket) => socket.once('data', () => socket.end('-NOAUTH Authentication required.\r\n'.repeat(2)))),

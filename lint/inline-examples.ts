@@ -57,6 +57,7 @@ const FOREIGN_KEYS = Object.values({
   Ansible: ['serial'],
   'ClickHouse Keeper': ['can_become_leader'],
   Consul: ['raft_multiplier'],
+  etcd: ['etcdserver'],
   Mimir: ['accept_ha_samples', 'ha_cluster_label'],
   MongoDB: ['votes', 'priority', 'w'],
   Patroni: ['failover_priority', 'synchronous_mode', 'verify_client'],

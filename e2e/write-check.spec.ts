@@ -29,7 +29,7 @@ test('the write check is turned on in the UI, and shows a Redis whose writes han
     await product.change('POST /api/targets', { kind: 'redis', name: 'cache', address });
     await eventually('the cluster', () => product.get('/api/clusters/cache'));
     await openPage(page, `${product.url}/clusters/cache`);
-    await expect(page.getByTestId('basis')).toContainText('According to its members');
+    await expect(page.getByTestId('basis')).toContainText('Read confirmed');
 
     await openPage(page, `${product.url}/settings/targets`);
     await page.locator(`[data-own-target="${address}"]`).getByRole('button', { name: 'Edit' }).click();

@@ -9,6 +9,7 @@ const TYPES: Readonly<Record<string, string>> = {
   duration: 'number | null',
   decimal: 'number | null',
   quantity: 'number | null',
+  bytes: 'number | null',
   select: 'string',
 };
 const TEXT = 'string | null';

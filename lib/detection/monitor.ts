@@ -18,6 +18,7 @@ import type { JudgedNode } from './live.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import { createHeldRequests } from './nodes/held-requests.ts';
+import { createReachedLimits } from './nodes/reached-limits.ts';
 import { createMachineReadings } from './nodes/machine-readings.ts';
 import { flagMaintenance } from './nodes/maintenance.ts';
 import type { MonitoredNode } from './nodes/monitored-node.ts';
@@ -117,6 +118,7 @@ export const createMonitor = ({
   const memberReports = createMemberReports(output, registry, schedule, planning.outdate);
   let maintained: ReadonlySet<NodeId> = new Set();
   const provenReads = createProvenReads(groups);
+  const reachedLimits = createReachedLimits(registry);
   const clusterEvaluator = createClusterEvaluator(
     parts,
     schedule,
@@ -124,6 +126,7 @@ export const createMonitor = ({
     (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
     provenReads.has,
     planning.leaderOf,
+    reachedLimits.of,
   );
   const readTimes = createReadTimes(groups);
   const held = createHeldRequests(nodes);
@@ -286,6 +289,8 @@ export const createMonitor = ({
         return witnesses.excuse(at.mono);
       case 'measured':
         return machines.take(input.machines, at.mono);
+      case 'reached':
+        return reachedLimits.take(input.limits);
       case 'series':
         if (fromSeries.take(input.readings, at)) planning.outdate();
         follow(at);

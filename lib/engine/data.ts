@@ -14,6 +14,7 @@ import { createNotificationSender } from '#lib/alerting/notify/service/notificat
 
 import { reachOf } from '#lib/replicas/reach.ts';
 import type { Term } from '#lib/replicas/service/term.ts';
+import { createRisks } from '#lib/risks/service/risks.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import { taskFailed } from '#lib/runtime/task-failures.ts';
 import type { Config } from '#lib/settings/config.ts';
@@ -245,6 +246,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     history: () => history.remote(),
     projection: events.projection,
     naming: () => naming,
+    riskOf: (labels) => risks.ofAlert(labels),
     appender: alertAppender(samples),
     ownAppender: alertAppender(samples),
     duty: storage.duty,
@@ -256,6 +258,13 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     pause,
   });
 
+  const risks = createRisks({
+    clock,
+    scheduler,
+    samples: samples.selection,
+    projection: events.projection,
+    silences: () => alerting.alerts,
+  });
   const mesh = createServiceWatch(samples, scheduler, clock, events.projection);
   const incidents = createIncidents({ clock, log, projection: events.projection, services: mesh.failures });
   createRuleMetrics(metrics.registry, () => (ready ? alerting.rules.list().groups : []));
@@ -307,6 +316,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
       ...remotes.forQueries,
     }),
     infrastructure: guarded(createInfrastructure(samples.selection, runner, clock), assertReady),
+    risks: guarded(risks.service, assertReady),
     incidents: guarded(incidents.service, () => assertLoaded(events.isRecovered())),
     maintenance: guarded(createReservations(maintenance), assertReady),
     scraping: createScrapingService(scraping, () => config, select, history.remote),
@@ -384,6 +394,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         remotes.run(signal),
         watch.run(signal),
         mesh.run(signal),
+        risks.run(nodeAppender(samples), watch.sendReached, signal),
         runHostSeries(samples, nodeAppender(samples), scheduler, clock, events.projection, signal),
         followHostNames(samples, scheduler, around, signal),
         followRules(alerting, storage, signal),

@@ -16,6 +16,7 @@ import type { MetricServices } from '#lib/metrics/api/services.ts';
 import type { ObserverServices } from '#lib/observers/api/services.ts';
 import type { QueryServices } from '#lib/query/api/services.ts';
 import type { ReplicaServices } from '#lib/replicas/api/services.ts';
+import type { RiskServices } from '#lib/risks/api/services.ts';
 import type { SiteServices } from '#lib/sites/api/services.ts';
 import type { StatusPageServices } from '#lib/status-pages/api/services.ts';
 import type { StatusServices } from '#lib/status/services.ts';
@@ -45,6 +46,7 @@ export interface Engine
     IncidentServices,
     AlertingServices,
     InfrastructureServices,
+    RiskServices,
     DetectionServices,
     QueryServices,
     MetricServices,

@@ -18,6 +18,7 @@ import type { ObserversService } from '#lib/observers/service/observers.ts';
 import type { QueryReads } from '#lib/query/service/queries.ts';
 import type { Reach } from '#lib/replicas/reach.ts';
 import type { Leftovers } from '#lib/replicas/service/term.ts';
+import type { RisksService } from '#lib/risks/service/risks.ts';
 import type { Remote } from '#lib/runtime/rpc.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
 import type { DataStatus } from '#lib/status/data-status.ts';
@@ -52,6 +53,7 @@ export interface DataControl {
 export interface DataServices extends Pick<Alerting, 'rules' | 'alerts' | 'receivers' | 'watchdogs'> {
   readonly queries: QueryReads;
   readonly infrastructure: InfrastructureService;
+  readonly risks: RisksService;
   readonly incidents: IncidentsService;
   readonly maintenance: MaintenanceService;
   readonly scraping: ScrapingService;
@@ -104,6 +106,7 @@ export const connectServices = (
   watchdogs: serviceOf('watchdogs', threads.data),
   queries: serviceOf('queries', threads.data),
   infrastructure: serviceOf('infrastructure', threads.data),
+  risks: serviceOf('risks', threads.data),
   incidents: serviceOf('incidents', threads.data),
   maintenance: serviceOf('maintenance', threads.data),
   scraping: serviceOf('scraping', threads.data),

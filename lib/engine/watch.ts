@@ -149,6 +149,7 @@ export const createWatch = (
     ),
     restore: (past) => startup.begin(past),
     measured: (machines) => void step({ kind: 'measured', machines }),
+    reached: (limits) => void step({ kind: 'reached', limits }),
     series: (readings) => {
       // A new plan may have a new cluster, which must outlast a crash.
       if (step({ kind: 'series', readings }).probes !== null) void saving.now();

@@ -95,6 +95,13 @@ export const FindingSchema = z.object({
   state: z
     .object({ meaning: z.string(), remedy: z.string().optional(), remedyStops: z.literal(true).optional() })
     .optional(),
+  limit: z
+    .object({
+      resource: z.string(),
+      part: z.string(),
+      holder: z.object({ kind: z.string(), name: z.string() }).optional(),
+    })
+    .optional(),
 });
 
 export const ClusterStatusSchema = z.object({

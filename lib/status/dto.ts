@@ -147,11 +147,13 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
       ...(status.findings === undefined
         ? {}
         : {
-            findings: status.findings.map(({ extendedAt: _extendedAt, state: _state, ...each }) => ({
-              ...each,
-              subjects: [...each.subjects],
-              since: iso(each.since),
-            })),
+            findings: status.findings.map(
+              ({ extendedAt: _extendedAt, state: _state, limit: _limit, ...each }) => ({
+                ...each,
+                subjects: [...each.subjects],
+                since: iso(each.since),
+              }),
+            ),
           }),
     },
     leader:

@@ -138,7 +138,7 @@ export const ClusterRowSchema = z.object({
       .nullable(),
     /** What the verdict follows from, the deciding one first. Absent for times that an earlier release recorded. */
     findings: z
-      .array(FindingSchema.omit({ extendedAt: true, state: true }).extend({ since: instant }))
+      .array(FindingSchema.omit({ extendedAt: true, state: true, limit: true }).extend({ since: instant }))
       .optional(),
   }),
   leader: z

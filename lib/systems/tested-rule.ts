@@ -28,7 +28,7 @@ export const tested = (
     quoted(
       text
         .replace(
-          /\{\{ (?:or )?\$labels\.(\w+)(?: \$labels\.\w+)? \}\}/g,
+          /\{\{ (?:or )?\$labels\.(\w+)(?: \$labels\.\w+)* \}\}/g,
           (_all, name: string) => labels[name] ?? '',
         )
         .replace(/\{\{ if [^}]*\$value.*\{\{ end \}\}|\{\{[^}]*\$value[^}]*\}\}/g, value),

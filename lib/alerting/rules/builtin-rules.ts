@@ -9,6 +9,7 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 import { TESTS, testFileOf } from './builtin-tests.ts';
 import { CERTIFICATE_RULES } from './certificate-rules.ts';
 import { FINDING_RULES } from './finding-rules.ts';
+import { LIMIT_RULES } from './limit-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import { PROBE_RULES } from './probe-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
@@ -206,6 +207,7 @@ const FOR_ALL: readonly BuiltinRule[] = [
   ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
   ...FINDING_RULES,
   ...CERTIFICATE_RULES,
+  ...LIMIT_RULES,
   ...PROBE_RULES,
   ...[...OWN_RULES, ...SERVICE_RULES, ...SITE_RULES].map((rule) => ({
     ...rule,

@@ -9,26 +9,41 @@ import { message } from '#lib/messages/message.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
+import { LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
 import { SERVICE_ALERT } from '#lib/model/service.ts';
 import type { Text } from '#lib/model/text.ts';
 import { namesBy, titleIn } from '#lib/model/titles.ts';
 import type { NameOf, Naming, Titles } from '#lib/model/titles.ts';
 
 import type { Enrich } from './alerting.ts';
-import { BUILTIN_IDS } from './builtin-rules.ts';
+import { BUILTIN_IDS, DECLARED_RULES } from './builtin-rules.ts';
 import type { Alert } from './rule.ts';
 
 type Known = Topology & Partial<Pick<Projection, 'incidents'>>;
+
+interface ToldRisk {
+  readonly title: Text;
+  readonly why: Text | null;
+  readonly next: Text;
+  readonly clusters: readonly string[];
+}
 
 export interface EnrichOptions {
   readonly projection: () => Known;
   readonly externalUrl: () => string;
   readonly naming: () => Naming;
+  /** The limit that an alert with these labels is about; null: none. */
+  readonly riskOf?: ((labels: Labels) => ToldRisk | null) | undefined;
   readonly render: (text: Text, nameOf: NameOf) => string;
 }
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
 const OF_OUR_ACCESS = ['WriteCheckFailing', 'LoginRefused', 'ReadingsMissing'];
+const OF_LIMITS: ReadonlySet<string> = new Set([
+  LIMIT_PAGE,
+  ...LIMIT_WARNINGS,
+  ...DECLARED_RULES.values().flatMap(({ name, limit }) => (limit === undefined ? [] : [name])),
+]);
 const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 
 /** The cause of the incident whose host, rack or zone a node has failed with. */
@@ -60,7 +75,9 @@ const unreadOf = ({ members }: ClusterStatus, { nodes }: Topology): Text[] =>
  * Notes the clusters of an alert's node when it begins to fire. Built-in alerts also get what the headline knows, and their
  * runbook: templates can't say that, since it is in no series.
  */
-export const createEnrich = ({ projection, externalUrl, naming, render }: EnrichOptions): Enrich => {
+export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }: EnrichOptions): Enrich => {
+  const limitOf = ({ labels, ruleId }: Alert): ToldRisk | null =>
+    BUILTIN_IDS.has(ruleId) && OF_LIMITS.has(labels.alertname ?? '') ? (riskOf?.(labels) ?? null) : null;
   /** Thousands of alerts may quote the same sentence. */
   const byTitles = new WeakMap<Titles, WeakMap<Text, string>>();
   const textOf = (text: Text): string => {
@@ -73,7 +90,19 @@ export const createEnrich = ({ projection, externalUrl, naming, render }: Enrich
   const joined = (...parts: (Text | string | null | undefined)[]): string =>
     parts.flatMap((part) => (part == null ? [] : typeof part === 'string' ? part : textOf(part))).join(' ');
 
-  const factsOf = ({ labels, annotations: { summary, description } }: Alert): Labels => {
+  const factsOf = (alert: Alert): Labels => {
+    const { labels } = alert;
+    const { summary, description } = alert.annotations;
+    const risk = limitOf(alert);
+    if (risk !== null)
+      return {
+        summary: textOf(risk.title),
+        description: joined(risk.why, risk.next, description),
+        ...summaryAnnotations(
+          { impact: [], cause: risk.why === null ? [] : [risk.why], next: risk.next },
+          textOf,
+        ),
+      };
     const now = projection();
     if (labels.alertname === SERVICE_ALERT) {
       const told = now.incidents
@@ -141,9 +170,14 @@ export const createEnrich = ({ projection, externalUrl, naming, render }: Enrich
     };
   };
 
+  /** The labels of a host's disk name none of the nodes there. */
+  const clustersOf = (alert: Alert): readonly string[] =>
+    (alert.labels.cluster === undefined ? limitOf(alert)?.clusters : null) ??
+    nodeClusters(projection(), alert.labels);
+
   return (alert, before) => {
     const isNew = alert.state === 'firing' && before?.state !== 'firing';
-    const clusters = isNew ? nodeClusters(projection(), alert.labels) : (before?.clusters ?? []);
+    const clusters = isNew ? clustersOf(alert) : (before?.clusters ?? []);
     const placed = clusters.length === 0 || alert.state === 'pending' ? alert : { ...alert, clusters };
     // An alert that its rule no longer returns keeps its last annotations, which are complete.
     const isExpanded = alert.annotations !== before?.annotations;

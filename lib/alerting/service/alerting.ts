@@ -40,6 +40,7 @@ import { createReceiverService } from '../receivers/service/receiver-service.ts'
 import { createRotations } from '../receivers/service/rotations.ts';
 import type { RotationsService } from '../receivers/service/rotations.ts';
 import { variantsOf } from '../rules/overrides/variants.ts';
+import type { EnrichOptions } from '../rules/enrich.ts';
 import { repeatsOf } from '../rules/repeats.ts';
 import { createExpressions } from '../rules/service/expressions.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
@@ -113,6 +114,7 @@ export interface AlertingOptions {
   readonly history: () => HistoryReads;
   readonly projection: () => Projection;
   readonly naming: () => Naming;
+  readonly riskOf?: EnrichOptions['riskOf'];
   /** For what rules record. */
   readonly appender: Appender;
   /** For the series that built-in rules read, which recording rules must not crowd out. */
@@ -296,7 +298,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
         : query(expr, at),
     queryLogFile: () => settings.config().queryLogFile,
     templates,
-    enrich: enrichInEnglish({ projection, externalUrl, naming: options.naming }),
+    enrich: enrichInEnglish({ projection, externalUrl, naming: options.naming, riskOf: options.riskOf }),
   });
 
   const files = new RuleFiles({

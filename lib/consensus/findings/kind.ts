@@ -4,6 +4,7 @@ import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
 import type { Effect, ShownFinding, StateMessages } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
+import type { NamedLimit } from '#lib/model/risks/limit.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -21,6 +22,7 @@ export interface Evidence {
   readonly domain?: SilentDomain;
   readonly dependency?: string;
   readonly state?: StateMessages;
+  readonly limit?: NamedLimit;
   /** Wall clock. Absent: when it was first found. */
   readonly since?: Ms;
   /** In this case, it explains the verdict better than the causes that usually come before it. */
@@ -47,6 +49,7 @@ export interface StepParams {
   /** Empty: the system has none for the topic of this kind. */
   readonly command: string;
   readonly state?: StateMessages | undefined;
+  readonly limit?: NamedLimit | undefined;
 }
 
 /** Why a kind with an effect has no alert, or no next step. */
@@ -100,7 +103,7 @@ export interface Cause extends Declared {
   /** A diagnosis may tell what is behind it. */
   readonly isSymptom?: true;
   /** For direct evidence, which outranks all other causes: its sentence about any of its subjects. */
-  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count' | 'state'>) => Text;
+  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count' | 'state' | 'limit'>) => Text;
   /** A restart doesn't cure it, so it stays the cause while the member is down. */
   readonly outlastsRestart?: true;
 }

@@ -31,7 +31,9 @@ export const isDirect = (finding: Pick<ShownFinding, 'kind'>): boolean => {
 export const toldOf = (finding: ShownFinding, name: string): Text | null => {
   const kind = kindOf(finding);
   return (
-    (kind?.role === 'cause' ? kind.tell?.({ nodes: name, count: 1, state: finding.state }) : null) ?? null
+    (kind?.role === 'cause'
+      ? kind.tell?.({ nodes: name, count: 1, state: finding.state, limit: finding.limit })
+      : null) ?? null
   );
 };
 
@@ -61,6 +63,7 @@ export const nextStepFor = (
     dependency = '',
     command = '',
     state,
+    limit,
     isPlanned,
   } = finding;
   const { next, withoutStop } = kindOf(finding) ?? {};
@@ -76,6 +79,7 @@ export const nextStepFor = (
     dependency,
     command,
     state,
+    limit,
   };
   if (withoutStop === undefined) return next(params);
   const otherwise = withoutStop(params);

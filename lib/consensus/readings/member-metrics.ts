@@ -1,6 +1,9 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { asHistogram } from '#lib/model/clusters/reading.ts';
+import { asHistogram, limitsIn } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, Histogram, Reading } from '#lib/model/clusters/reading.ts';
+import type { LimitSeen } from '#lib/model/risks/limit.ts';
+import { isMemberRisk } from '#lib/model/risks/standing.ts';
+import type { MemberRisk } from '#lib/model/risks/standing.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { isStrings } from './statement.ts';
@@ -9,6 +12,9 @@ import { isStrings } from './statement.ts';
 export interface MemberMetrics {
   readonly node: NodeId;
   readonly alarms: readonly string[];
+  readonly limits: readonly LimitSeen[];
+  readonly risks: readonly MemberRisk[];
+  readonly version: string | null;
   readonly values: readonly (readonly [metric: string, value: number | Histogram])[];
   /** Whether some of them have just been left out, because their endpoint doesn't respond. */
   readonly isPartial: boolean;
@@ -34,11 +40,20 @@ const UNREAD_MS: Ms = 120_000;
 const valueOf = (field: FieldValue | undefined): number | Histogram | null =>
   typeof field === 'number' ? field : isStrings(field) ? field.length : asHistogram(field);
 
-const metricsOf = ({ node, fields: { alarms, ...fields } }: Reading): Omit<MemberMetrics, 'isPartial'> => ({
+const textsOf = (field: FieldValue | undefined): readonly string[] =>
+  isStrings(field) ? field : typeof field === 'string' ? [field] : [];
+
+const keyOf = (limit: LimitSeen): string =>
+  `${limit.resource} ${'holder' in limit ? limit.holder : ''} ${limit.part}`;
+
+const metricsOf = ({ node, fields }: Reading): Omit<MemberMetrics, 'isPartial'> => ({
   node,
-  alarms: (isStrings(alarms) ? alarms : typeof alarms === 'string' ? [alarms] : [])
+  alarms: textsOf(fields.alarms)
     .slice(0, MAX_ALARMS)
     .map((alarm) => alarm.slice(0, MAX_ALARM_CHARS)),
+  limits: limitsIn(fields.limits),
+  risks: textsOf(fields.risks).filter(isMemberRisk),
+  version: typeof fields.version === 'string' ? fields.version.slice(0, MAX_ALARM_CHARS) : null,
   values: Object.entries(fields).flatMap(([name, field]) => {
     const value = name.startsWith(PREFIX) ? valueOf(field) : null;
     return value === null ? [] : [[name, value] as const];
@@ -72,7 +87,12 @@ export const createMemberMetrics = (currentMs: (endpoint: string) => Ms): Member
           node,
           isPartial,
           alarms: [...new Set(current.flatMap(({ alarms }) => alarms))],
+          risks: [...new Set(current.flatMap(({ risks }) => risks))],
+          version: current.find(({ version }) => version !== null)?.version ?? null,
           // Two endpoints may report the same.
+          limits: [
+            ...new Map(current.flatMap(({ limits }) => limits).map((each) => [keyOf(each), each])).values(),
+          ],
           values: [...new Map(current.flatMap(({ values }) => values))],
         };
       }),

@@ -12,6 +12,8 @@ import type {
 
 import { conversionOf, isScalar } from './conversions.ts';
 import { findJson, firstAt, isList, isObject } from './json.ts';
+import { limitOf, rulesOfLimit } from './limits.ts';
+import type { LimitRules } from './limits.ts';
 import { statesOf } from './states.ts';
 import type { StateValues } from './states.ts';
 
@@ -105,6 +107,7 @@ export type Rule<Derived extends FieldValue = never> = Convert &
     /** Several lists of peers or members as one, sorted by id. Or a list of texts, without those that are missing. */
     | { readonly lists: readonly Rule[] }
     | { readonly table: StateTable }
+    | { readonly resources: readonly LimitRules<RulesOf<FieldValue>>[] }
   );
 /** The states, roles and switches in one response, by the system's own names: how to read each, and all its values. */
 export interface StateTable {
@@ -468,6 +471,17 @@ const statesFinder = (table: StateTable): Finder => {
   };
 };
 
+const limitsFinder =
+  (resources: readonly LimitRules<RulesOf<FieldValue>>[]): Finder =>
+  (scope) => {
+    const seen = resources.flatMap((rules) =>
+      (rules.each === undefined ? [scope.body] : entriesOf({ json: rules.each }, scope)).flatMap(
+        (body) => limitOf(rules, (rule) => evaluate(rule, { ...scope, body })) ?? [],
+      ),
+    );
+    return seen.length === 0 ? null : seen;
+  };
+
 const sourceOf = (rule: AnyRule): Finder => {
   if ('self' in rule) return ({ self }) => self;
   if ('const' in rule) return () => rule.const;
@@ -479,6 +493,7 @@ const sourceOf = (rule: AnyRule): Finder => {
   if ('consumerGroups' in rule) return consumerGroupsOf;
   if ('lists' in rule) return (scope) => joined(rule.lists, scope);
   if ('table' in rule) return statesFinder(rule.table);
+  if ('resources' in rule) return limitsFinder(rule.resources);
   if ('hist' in rule) return (scope) => histogramOf(scope, rule.hist);
   if ('strings' in rule) return stringsFinder(rule);
   if ('text' in rule) return (scope) => findText(rule.text, scope);
@@ -570,6 +585,9 @@ const familiesOfRule = (rule: AnyRule): string[] => [
   ...('lists' in rule ? rule.lists.flatMap(familiesOfRule) : []),
   ...('table' in rule
     ? Object.values(rule.table).flatMap(({ read }) => listOf(read).flatMap(familiesOfRule))
+    : []),
+  ...('resources' in rule
+    ? rule.resources.flatMap(rulesOfLimit).flatMap(listOf).flatMap(familiesOfRule)
     : []),
   ...('hist' in rule ? ['bucket', 'sum', 'count'].map((part) => `${rule.hist}_${part}`) : []),
   ...('peers' in rule && 'metric' in rule.peers ? [rule.peers.metric] : []),

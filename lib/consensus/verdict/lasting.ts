@@ -7,7 +7,7 @@ import type { Finding } from '../findings/registry.ts';
  * member responds again.
  */
 export const withLasting = (findings: readonly Finding[], { before, nodes }: Facts): readonly Finding[] =>
-  (before?.findings ?? []).reduce((all, { kind, subjects }) => {
+  (before?.findings ?? []).reduce((all, { kind, subjects, limit }) => {
     if (!isKind(kind)) return all;
     const record = KINDS[kind];
     if (record.role !== 'cause' || record.outlastsRestart !== true) return all;
@@ -18,5 +18,8 @@ export const withLasting = (findings: readonly Finding[], { before, nodes }: Fac
     const present = all.find((each) => each.kind === kind);
     const whole = new Set([...(present?.subjects ?? []), ...silent]);
     const ordered = nodes.map(({ node }) => node).filter((node) => whole.has(node));
-    return [...all.filter((each) => each !== present), { ...present, kind, subjects: ordered }];
+    return [
+      ...all.filter((each) => each !== present),
+      { ...(limit && { limit }), ...present, kind, subjects: ordered },
+    ];
   }, findings);

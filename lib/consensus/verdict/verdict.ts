@@ -20,7 +20,7 @@ import { reasonOf, wordingOf } from './sentences.ts';
 const MAX_SUBJECTS = 10;
 
 const stored = (finding: Finding, facts: Facts): StoredFinding => {
-  const { kind, subjects = [], reason, domain, dependency, isPlanned, isEarlier, state } = finding;
+  const { kind, subjects = [], reason, domain, dependency, isPlanned, isEarlier, state, limit } = finding;
   const { topic } = KINDS[kind];
   const command = topic && facts.commands?.[topic];
   const extended = extendedAt(finding, facts);
@@ -38,6 +38,7 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     ...(isEarlier === undefined ? {} : { isEarlier }),
     ...(command === undefined ? {} : { command }),
     ...(state === undefined ? {} : { state }),
+    ...(limit === undefined ? {} : { limit }),
   };
 };
 

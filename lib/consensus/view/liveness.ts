@@ -1,6 +1,7 @@
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import type { NamedLimit } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The detector's status of a member. */
@@ -24,6 +25,8 @@ export interface NodeLiveness {
   /** Whether another node on its host is down for want of connections, and none there is known to run. Absent: no. */
   readonly isHostDown?: () => boolean;
   readonly failure?: CheckFailure | undefined;
+  /** What it has run out of, whether or not it still works. */
+  readonly reachedLimit?: NamedLimit | undefined;
   /** The worst reason why it is degraded or unstable. */
   readonly condition?: NodeCondition | undefined;
   /** When it was last heard from, if it is silent. */

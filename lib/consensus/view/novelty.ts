@@ -22,6 +22,7 @@ const MEASURES: ReadonlySet<string> = new Set([
   'requestMs',
   'machineUptimeMs',
   'longestPauseMs',
+  'limits',
 ] satisfies FieldName[]);
 /** A log that hasn't grown for this long may have stalled. */
 const PAUSE_MS: Ms = 600;

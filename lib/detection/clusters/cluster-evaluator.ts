@@ -36,6 +36,7 @@ export const createClusterEvaluator = (
   stoppableIn: (group: Group, at: Ms) => readonly NodeId[] = () => [],
   isReadProven: (cluster: string, node: NodeId) => boolean = () => true,
   plannedLeaderOf: (cluster: string) => NodeId | null = () => null,
+  reachedLimitOf: (node: NodeId) => NodeLiveness['reachedLimit'] = () => undefined,
 ) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
@@ -90,17 +91,25 @@ export const createClusterEvaluator = (
     const liveness = (node: NodeId): NodeLiveness => {
       const entry = registry.nodes.get(node);
       const isMaintained = entry?.decision.flags.includes('maintenance') === true;
+      const reachedLimit = reachedLimitOf(node);
       if (group.plan.seriesMs !== undefined) {
         const downMs = at.wall - (output.projection().nodes.get(node)?.since ?? at.wall);
         const seen = seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
-        return { ...seen, isMaintained };
+        return { ...seen, isMaintained, reachedLimit };
       }
       if (entry === undefined) return { state: 'unknown', withheld: false };
       const { state, flags, failure, conditions } = entry.decision;
       const condition = isMaintained ? undefined : conditions?.[0];
       const withheld = flags.includes('withheld');
       if (state === 'up')
-        return { state, withheld, condition, isMaintained, isDelayed: isReportDelayed(health, group, node) };
+        return {
+          state,
+          withheld,
+          condition,
+          isMaintained,
+          reachedLimit,
+          isDelayed: isReportDelayed(health, group, node),
+        };
       const shown = output.projection().nodes.get(node);
       const isRelayed = entry.runtime.plan.via !== undefined;
       return {
@@ -112,6 +121,7 @@ export const createClusterEvaluator = (
         isWitnessed: entry.witnessedAt !== null,
         isDelayed: failure?.kind === 'delayed',
         isMaintained,
+        reachedLimit,
         accepts: entry.runtime.last()?.accepted,
         closes: entry.runtime.last()?.outcome === 'reset',
         isHostDown: () => isHostDown(output.projection().nodes, node),

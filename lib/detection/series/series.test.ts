@@ -68,6 +68,9 @@ test('what members report besides their status has the names and labels that rul
     node: 'a',
     alarms: ['NOSPACE'],
     isPartial: false,
+    limits: [],
+    risks: [],
+    version: null,
     values: [
       ['quorate_etcd_db_size_bytes', 7],
       ['quorate_sync_seconds', { sum: 2, count: 4, buckets }],

@@ -4,6 +4,9 @@ import type { ConsumerGroup } from '#lib/consensus/view/partitions/consumer-grou
 import type { MemberMetrics } from '#lib/consensus/readings/member-metrics.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import { effectOf, refusalIn } from '#lib/model/clusters/finding.ts';
+import { LIMIT_METRICS } from '#lib/model/risks/limit.ts';
+import type { LimitSeen } from '#lib/model/risks/limit.ts';
+import { RISK_METRIC, VERSION_METRIC } from '#lib/model/risks/standing.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { NODE_STATES, ROLES } from '#lib/model/clusters/node.ts';
@@ -195,16 +198,30 @@ const histogramSeries = (
   out(`${name}_count`, labels, count);
 };
 
+const limitSeries = (member: Labels, limit: LimitSeen, out: SeriesOut): void => {
+  const { resource, part } = limit;
+  const labels = { ...member, resource, ...(part === '' ? {} : { part }) };
+  if ('holder' in limit) out(LIMIT_METRICS.held, { ...labels, holder: limit.holder }, limit.held);
+  else if ('expiresAt' in limit) out(LIMIT_METRICS.expiry, labels, limit.expiresAt / 1000);
+  else {
+    out(LIMIT_METRICS.free, labels, limit.free);
+    if (limit.allowed !== null) out(LIMIT_METRICS.allowed, labels, limit.allowed);
+  }
+};
+
 /** Alarms of the members' own system, and readings that only this system has. */
 export const memberSeries = (
   { id, system }: Pick<ClusterStatus, 'id' | 'system'>,
   members: readonly MemberMetrics[],
   out: SeriesOut,
 ): void => {
-  for (const { node, alarms, values, isPartial } of members) {
+  for (const { node, alarms, limits, risks, version, values, isPartial } of members) {
     const labels = { cluster: id, node };
     if (isPartial) out('quorate_member_partly_unread', labels, 1);
     for (const alarm of alarms) out('quorate_member_alarm', { ...labels, system, alarm }, 1);
+    for (const limit of limits) limitSeries(labels, limit, out);
+    for (const risk of risks) out(RISK_METRIC, { ...labels, risk }, 1);
+    if (version !== null) out(VERSION_METRIC, { ...labels, version }, 1);
     for (const [name, value] of values)
       if (typeof value === 'number') out(name, labels, value);
       else histogramSeries(name, labels, value, out);

@@ -24,6 +24,7 @@ test('events that could not be stored are delivered again, with all that came si
   const way = createDeliveryWay(outbox, {
     restore: () => undefined,
     measured: () => undefined,
+    reached: () => undefined,
     series: () => undefined,
   });
   outbox.add([eventOf('b-1')], []);
@@ -63,6 +64,7 @@ test('a restarted receiver can use its first delivery', async () => {
   const way = createDeliveryWay(outbox, {
     restore: () => undefined,
     measured: () => undefined,
+    reached: () => undefined,
     series: () => undefined,
   });
   const values = [{ labels: { __name__: 'a' }, value: 1 }];

@@ -1,5 +1,6 @@
 import type { SeriesReading } from '#lib/detection/from-series/readings.ts';
 import type { Past } from '#lib/detection/machine.ts';
+import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 
 import type { Delivery } from '#lib/events/service/outbox.ts';
@@ -18,6 +19,8 @@ export interface WatchPeer {
   restore(past: Past): void;
   /** Machine readings from exporters, all of them each time. */
   measured(machines: readonly MachineReading[]): void;
+  /** The limits that would explain a failure, all of them each time. */
+  reached(limits: readonly ReachedLimit[]): void;
   /** What stored series say about clusters, all of them each time. */
   series(readings: readonly SeriesReading[]): void;
 }

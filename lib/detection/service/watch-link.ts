@@ -8,6 +8,7 @@ import { createInbox, DELIVERY_BATCHES } from '#lib/events/service/outbox.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import { createPeerLink } from '#lib/runtime/peer-link.ts';
@@ -107,6 +108,10 @@ export const createWatchLink = <Others extends object>(options: WatchLinkOptions
     /** What other features serve in `watch`. */
     remote: watch.remote as () => Remote<WatchPeer> & Remote<Others>, // the same port carries their calls
     restore,
+    sendReached: (limits: readonly ReachedLimit[]): void =>
+      void Promise.try(() => watch.remote().reached(limits)).catch((cause: unknown) =>
+        taskFailed('passing on the limits that were reached', cause, { everyMs: MACHINES_MS }),
+      ),
     /** After a restart, the stored series may be too old to match, so rules wait a while for new ones. */
     firstSeries: (signal: AbortSignal): Promise<void> =>
       Promise.race([seriesCame.promise, pause(FIRST_SERIES_MS, signal)]),

@@ -23,6 +23,7 @@ import type { OpenApi } from '#lib/http/openapi.ts';
 import { route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import { incidentRoutes } from '#lib/incidents/api/routes.ts';
+import { riskRoutes } from '#lib/risks/api/routes.ts';
 import { infrastructureRoutes } from '#lib/infrastructure/api/routes.ts';
 import { pushRoutes } from '#lib/ingest/api/routes.ts';
 import { lokiRoutes } from '#lib/logs/api/loki/routes.ts';
@@ -71,6 +72,7 @@ const pageRoutes = [
   ...searchRoutes,
   ...stateRoutes,
   ...infrastructureRoutes,
+  ...riskRoutes,
   ...eventRoutes,
   ...targetRoutes,
   ...titleRoutes,

@@ -640,6 +640,13 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
       counts: { hosts: 1, workloads: 0, degraded: 0, calls: 0, failing: 0, unknown: 0 },
     }),
   },
+  risks: {
+    list: async () => ({ at: AT, counts: { open: 0, accepted: 0 }, risks: [] }),
+    limits: async () => ({ at: AT, limits: [], withoutDisk: [] }),
+    clustersOf: async () => null,
+    accept: async () => undefined,
+    reopen: async () => undefined,
+  },
   incidents: {
     list: async () => ({ open: [incident], count: 1 }),
     own: async () => undefined,

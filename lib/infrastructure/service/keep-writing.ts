@@ -13,13 +13,15 @@ const PAUSE = 10;
 interface Derived {
   /** What has failed if `read` throws. */
   readonly task: string;
+  /** Absent: five seconds. */
+  readonly minPauseMs?: Ms;
   readonly maxPauseMs: Ms;
   readonly read: (at: Ms) => Promise<readonly { readonly labels: Labels; readonly value: number }[]>;
 }
 
 /** Writes derived series until it is aborted, and ends those that are no longer read. */
 export const keepWriting = async (
-  { task, maxPauseMs, read }: Derived,
+  { task, minPauseMs = TURN_MS, maxPauseMs, read }: Derived,
   appender: ReturnType<Samples['appender']>,
   clock: Clock,
   signal: AbortSignal,
@@ -37,6 +39,6 @@ export const keepWriting = async (
     } catch (cause) {
       taskFailed(task, cause, { everyMs: maxPauseMs });
     }
-    await pause(Math.min(maxPauseMs, Math.max(TURN_MS, PAUSE * (clock.mono() - began))), signal);
+    await pause(Math.min(maxPauseMs, Math.max(minPauseMs, PAUSE * (clock.mono() - began))), signal);
   }
 };

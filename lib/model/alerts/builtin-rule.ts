@@ -1,3 +1,4 @@
+import type { ResourceId } from '../risks/limit.ts';
 import type { Ms } from '../time.ts';
 import type { MissingDataPolicy } from './rule-annotations.ts';
 
@@ -24,6 +25,8 @@ export interface BuiltinRule {
    * Absent: it is withheld if it is about a node in maintenance.
    */
   readonly inMaintenance?: 'withheld' | 'delayed' | 'sent';
+  /** It is the warning about this limit of its system's members, in place of the general ones. */
+  readonly limit?: ResourceId;
   readonly severity: 'critical' | 'warning';
   readonly summary: string;
   /** Its alerts name no cluster and no node, so it can't be tuned for single clusters. */

@@ -64,4 +64,7 @@ export const RUNBOOKS = [
   'SiteDuplicated',
   'MemberClockSkewed',
   'ProbeFailing',
+  'LimitNearlyReached',
+  'LimitApproaching',
+  'LimitImminent',
 ] as const;

@@ -1,3 +1,5 @@
+import type { LimitSeen } from '../risks/limit.ts';
+import type { MemberRisk } from '../risks/standing.ts';
 import type { StateSeen } from './member-state.ts';
 import type {
   ConsumerGroupsSeen,
@@ -182,6 +184,13 @@ export interface DeclaredFields {
   syncMs: number;
   /** How long its clients have waited lately. */
   requestMs: number;
+
+  /** See `readings/limits.ts`. Those of all endpoints count. */
+  limits: readonly LimitSeen[];
+  /** Those of all endpoints count. */
+  risks: readonly MemberRisk[] | MemberRisk;
+  /** Of its program. */
+  version: string;
 
   incarnation: Id;
   startedAt: number;

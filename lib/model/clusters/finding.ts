@@ -1,3 +1,4 @@
+import type { NamedLimit } from '../risks/limit.ts';
 import type { Text } from '../text.ts';
 import type { Ms } from '../time.ts';
 import type { Level, NodeId } from './node.ts';
@@ -55,6 +56,8 @@ export interface StoredFinding {
   /** The system's own command that would show its cause. */
   readonly command?: string | undefined;
   readonly state?: StateMessages | undefined;
+  /** What its subjects have run out of. */
+  readonly limit?: NamedLimit | undefined;
 }
 
 /** The codes of the messages for a state that members report. See `MemberState`. */

@@ -2,6 +2,7 @@ import type { ConsumerGroupState } from './consumer-group.ts';
 import type { Fields } from './fields.ts';
 import type { StateSeen } from './member-state.ts';
 import type { NodeId } from './node.ts';
+import type { LimitSeen } from '../risks/limit.ts';
 import type { Ms } from '../time.ts';
 
 /** A peer as reported by a member. */
@@ -93,6 +94,7 @@ export type FieldValue =
   | readonly GroupSeen[]
   | readonly ShardSeen[]
   | readonly StateSeen[]
+  | readonly LimitSeen[]
   | ConsumerGroupsSeen
   | readonly string[];
 
@@ -109,6 +111,10 @@ export const isShards = (value: FieldValue | undefined): value is readonly Shard
 export const statesIn = (value: FieldValue | undefined): readonly StateSeen[] =>
   Array.isArray(value)
     ? value.filter((item): item is StateSeen => typeof item === 'object' && 'words' in item)
+    : [];
+export const limitsIn = (value: FieldValue | undefined): readonly LimitSeen[] =>
+  Array.isArray(value)
+    ? value.filter((item): item is LimitSeen => typeof item === 'object' && 'resource' in item)
     : [];
 export const isMembers = (value: FieldValue | undefined): value is readonly MemberSeen[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'object' && 'urls' in item);

@@ -80,10 +80,23 @@ export const metrics: Rules = {
   },
 };
 
+const DB_SIZE = { metric: 'etcd_mvcc_db_total_size_in_bytes' };
+const QUOTA = { metric: 'etcd_server_quota_backend_bytes' };
+
 /** What the alerting rules and the charts need besides. */
 const measures: Rules = {
-  quorate_etcd_db_size_bytes: { metric: 'etcd_mvcc_db_total_size_in_bytes' },
-  quorate_etcd_db_quota_bytes: { metric: 'etcd_server_quota_backend_bytes' },
+  limits: {
+    resources: [
+      { resource: 'quota', used: DB_SIZE, allowed: QUOTA },
+      {
+        resource: 'file-descriptors',
+        used: { metric: 'process_open_fds' },
+        allowed: { metric: 'process_max_fds' },
+      },
+    ],
+  },
+  quorate_etcd_db_size_bytes: DB_SIZE,
+  quorate_etcd_db_quota_bytes: QUOTA,
   quorate_etcd_proposals_committed: { metric: 'etcd_server_proposals_committed_total' },
   quorate_etcd_proposals_pending: { metric: 'etcd_server_proposals_pending' },
   quorate_etcd_proposals_failed_total: { metric: 'etcd_server_proposals_failed_total' },

@@ -1,3 +1,4 @@
+import { limitRule } from '../limit-rule.ts';
 import { alarmRule, tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
@@ -18,29 +19,7 @@ export const rules = [
     description:
       'etcd has found a member whose data differs from that of the others. Find it in their logs, remove it from the cluster, and add it again with an empty data directory.',
   }),
-  tested(
-    {
-      name: 'etcdDatabaseQuotaLowSpace',
-      expr: 'quorate_etcd_db_size_bytes / quorate_etcd_db_quota_bytes > 0.8',
-      forMs: 10 * MINUTES,
-      severity: 'warning',
-      summary: 'The database of {{ $labels.node }} is nearly full.',
-      description:
-        'It has reached {{ humanizePercentage $value }} of its quota. At 100 %, {{ $labels.cluster }} accepts no writes. Compact and defragment it, or raise `--quota-backend-bytes`.',
-    },
-    {
-      series: {
-        'quorate_etcd_db_size_bytes{cluster="kv", node="kv-1"}': '900x60',
-        'quorate_etcd_db_quota_bytes{cluster="kv", node="kv-1"}': '1000x60',
-        'quorate_etcd_db_size_bytes{cluster="kv", node="kv-2"}': '700x60',
-        'quorate_etcd_db_quota_bytes{cluster="kv", node="kv-2"}': '1000x60',
-      },
-      quietAt: '9m',
-      firesAt: '11m',
-      labels: { cluster: 'kv', node: 'kv-1' },
-      value: '90%',
-    },
-  ),
+  limitRule({ name: 'etcdDatabaseQuotaLowSpace', limit: 'quota', usedShare: 0.8, forMs: 10 * MINUTES }),
   tested(
     {
       name: 'etcdHighFsyncDurations',

@@ -1,5 +1,6 @@
 import type { Matched } from '#lib/alerting/context.ts';
-import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
+import { limitInhibitions } from '#lib/alerting/rules/limit-rules.ts';
+import { BUILTIN_IDS, DECLARED_RULES } from '#lib/alerting/rules/builtin-rules.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
 import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
@@ -18,6 +19,8 @@ const CRASH_LOOP: InhibitRule = {
   ],
   equal: ['node'],
 };
+
+const OF_LIMITS = limitInhibitions([...DECLARED_RULES.values()]);
 
 /**
  * Follows which firing alerts inhibit others.
@@ -56,7 +59,7 @@ export const createInhibitions = (
     /** Begins again, with other rules or alerts. */
     restart: (rules: readonly InhibitRule[], alerts: Iterable<Alert>): void => {
       earlier += inhibitor.version + 1;
-      inhibitor = createInhibitor([...rules, CRASH_LOOP]);
+      inhibitor = createInhibitor([...rules, CRASH_LOOP, ...OF_LIMITS]);
       firingCritical.clear();
       for (const alert of alerts) update(alert);
     },

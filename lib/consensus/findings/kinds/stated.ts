@@ -1,16 +1,31 @@
 import { message } from '#lib/messages/message.ts';
+import type { NamedLimit } from '#lib/model/risks/limit.ts';
 
 import { MEMBER_NOT_SERVING } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, directCause, naming, unexplained } from '../kind.ts';
+import { failedAtLimit, limitStep, resourceName } from '../limits.ts';
 import { membersIn } from '../nodes.ts';
 import { states } from '../stated.ts';
 
 /** A member that names its fault also fails some check, and that raises one of these. */
 const OF_ITS_FAILURE = ['NodeDown', 'WritesFailing', 'MemberNotServing', 'MemberUnreadable'];
 
+const DISK: NamedLimit = { resource: 'disk', part: '' };
+
 /** Causes that a member, or a connection to it, states or shows. They outrank whatever is inferred from the symptoms. */
 export const STATED_FAULTS = {
+  'limit-reached': directCause({
+    meaning: 'A member fails, and has just run out of disk space or of another resource that it needs.',
+    find: failedAtLimit,
+    tell: ({ nodes, count, limit = DISK }) =>
+      message('why.limit-reached', { nodes, count, resource: resourceName(limit) }),
+    past: { 'why.limit-reached': 'past.limit-reached' },
+    outlastsRestart: true,
+    canBePlanned: true,
+    alerts: OF_ITS_FAILURE,
+    next: ({ nodes, system, limit = DISK }) => limitStep(limit, nodes, system),
+  }),
   'disk-full': directCause({
     meaning: 'An error of a member or of the write check says that no space is left.',
     find: states('disk-full'),

@@ -1,0 +1,52 @@
+import type { NamedLimit } from '#lib/model/risks/limit.ts';
+import type { Text } from '#lib/model/text.ts';
+
+import type { Facts } from './facts.ts';
+import type { Evidence } from './kind.ts';
+
+/** The value of a parameter with the format `resource`. */
+export const resourceName = ({
+  resource,
+  part = '',
+}: {
+  readonly resource: string;
+  readonly part?: string;
+}): string => (part === '' ? resource : `${resource} ${part}`);
+
+/** What to do about a limit: about what holds most of it, if that is known. */
+export const limitStep = ({ resource, holder }: NamedLimit, nodes: string, system: string): Text =>
+  holder === undefined
+    ? { code: `next.limit.${resource}`, params: { nodes, system } }
+    : { code: `next.holder.${holder.kind}`, params: { nodes, system, name: holder.name } };
+
+/** Whether a member has stopped, or its work has. A limit through which it keeps working explains nothing. */
+const isFailing = ({ liveness, known, clients, view, before }: Facts, node: string): boolean => {
+  const { state, withheld } = liveness(node);
+  if ((state === 'down' || state === 'suspect') && !withheld) return true;
+  const { databaseState, storageError } = known?.(node) ?? {};
+  const leader = view?.leader.node ?? before?.leader?.node;
+  return (
+    databaseState != null ||
+    storageError != null ||
+    clients?.failing.has(node) === true ||
+    view?.writes.replicas?.offline?.some((each) => each.node === node) === true ||
+    (clients?.write?.failure != null && view?.writes.refusal == null && node === leader)
+  );
+};
+
+/** The members that fail and have reached a limit. Those with the same resource as the first are one finding. */
+export const failedAtLimit = (facts: Facts): Evidence | null => {
+  const found = facts.nodes.flatMap(({ node }) => {
+    const limit = facts.liveness(node).reachedLimit;
+    return limit !== undefined && isFailing(facts, node) ? [{ node, limit }] : [];
+  });
+  const [first] = found;
+  if (first === undefined) return null;
+  const alike = found.filter(({ limit }) => limit.resource === first.limit.resource);
+  const { resource, part, holder } = first.limit;
+  const isSamePart = alike.every(({ limit }) => limit.part === part);
+  return {
+    subjects: alike.map(({ node }) => node),
+    limit: { resource, part: isSamePart ? part : '', ...(holder && { holder }) },
+  };
+};

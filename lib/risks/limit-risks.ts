@@ -1,0 +1,96 @@
+import { nodeClusters } from '#lib/alerting/node-clusters.ts';
+import type { Topology } from '#lib/alerting/node-clusters.ts';
+import { limitStep, resourceName } from '#lib/consensus/findings/limits.ts';
+import { message } from '#lib/messages/message.ts';
+import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
+import { LIMIT_WARNINGS, RESOURCES } from '#lib/model/risks/limit.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import { listed } from '#lib/model/strings/listed.ts';
+import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { NEAR_SHARE } from './forecast.ts';
+import type { Limit } from './limits.ts';
+import type { Risk } from './risk.ts';
+import { FULL_SHARE } from './tracked-limit.ts';
+
+/** A limit that is further away is no risk yet. */
+const HORIZON_MS: Ms = 30 * 86_400_000;
+const NAMED_NODES = 3;
+
+export const idOf = ({ reading }: Limit): string => fingerprint(reading.labels);
+
+/** Whether a limit is a risk even without an alert. */
+export const isNear = ({ reading, usedShare, forecast }: Limit, now: Ms): boolean => {
+  const { unit, followsLoad } = RESOURCES[reading.labels.resource];
+  if (unit !== 'expiry' && usedShare >= NEAR_SHARE) return true;
+  if (forecast === null || forecast.fullAt - now > HORIZON_MS) return false;
+  // Clients come every morning, and short-lived tokens are renewed.
+  return forecast.isConfirmed || (unit !== 'expiry' && (followsLoad !== true || usedShare >= 0.5));
+};
+
+/** The warnings that are about a limit. A released rule has fewer labels than the limit. */
+export const warningsOf = ({ reading: { source, labels }, rule }: Limit): Risk['warnings'] => {
+  if (rule === null) return { names: LIMIT_WARNINGS, labels: { part: '', ...labels } };
+  const { resource: _resource, part: _part, ...subject } = labels;
+  return { names: [rule], labels: source.rule?.labelsOf?.(labels) ?? subject };
+};
+
+export const hasLabels = (labels: Labels, wanted: Labels): boolean =>
+  Object.entries(wanted).every(([name, value]) => (labels[name] ?? '') === value);
+
+/** Two digits would claim more than a forecast knows. */
+const rounded = (ms: Ms): Ms => {
+  const unit = [86_400_000, 3_600_000, 60_000].find((each) => ms >= 1.5 * each) ?? 10_000;
+  return Math.max(unit, Math.round(ms / unit) * unit);
+};
+
+const titleOf = ({ reading, usedShare, forecast }: Limit, subject: string, now: Ms): Text => {
+  const about = { subject, resource: resourceName(reading.labels) };
+  const leftMs = (forecast?.fullAt ?? Infinity) - now;
+  if (reading.source.has === 'expiry')
+    return leftMs > 0
+      ? message('limit.expires', { ...about, leftMs: rounded(leftMs) })
+      : message('limit.expired', about);
+  if (usedShare >= FULL_SHARE) return message('limit.full', about);
+  const percent = Math.floor(100 * usedShare);
+  if (forecast === null || leftMs > HORIZON_MS) return message('limit.near', { ...about, percent });
+  return message(forecast.isConfirmed ? 'limit.runs-out' : 'limit.may-run-out', {
+    ...about,
+    leftMs: rounded(leftMs),
+  });
+};
+
+/** A machine with many nodes goes by its own name. */
+const subjectOf = ({ reading: { source, labels }, nodes }: Limit): string => {
+  if (source.of === 'member') return labels.node ?? labels.cluster ?? '';
+  if (nodes.length > 0 && nodes.length <= NAMED_NODES) return listed(nodes, NAMED_NODES);
+  return labels.host ?? labels.instance ?? labels.node ?? labels.namespace ?? '';
+};
+
+/** Describes a limit as a risk. */
+export const riskOfLimit = (limit: Limit, topology: Topology, now: Ms): Risk => {
+  const { reading, nodes, holder } = limit;
+  const { cluster, resource, part = '' } = reading.labels;
+  const clusters =
+    reading.source.of === 'member' && cluster !== undefined
+      ? [cluster]
+      : [...new Set(nodes.flatMap((node) => nodeClusters(topology, { node })))];
+  const [system = '', other] = new Set(clusters.map((id) => topology.clusters.get(id)?.system));
+  const subject = subjectOf(limit);
+  return {
+    id: idOf(limit),
+    kind: 'limit',
+    clusters,
+    nodes,
+    title: titleOf(limit, subject, now),
+    why: holder && { code: `holder.${holder.kind}`, params: { ...holder } },
+    next: limitStep(
+      { resource, part, holder: holder ?? undefined },
+      holder?.node ?? subject,
+      other === undefined ? system : '',
+    ),
+    limit,
+    warnings: warningsOf(limit),
+  };
+};

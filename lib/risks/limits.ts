@@ -1,0 +1,138 @@
+import type { Topology } from '#lib/alerting/node-clusters.ts';
+import type { Samples } from '#lib/infrastructure/sources.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { isHolder, LIMIT_METRICS, RESOURCES } from '#lib/model/risks/limit.ts';
+import type { Holder, ReachedLimit } from '#lib/model/risks/limit.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Task } from '#lib/model/task.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { parsePromql } from '#lib/query/promql/promql.ts';
+import type { VectorSample } from '#lib/query/promql/value.ts';
+import { systemOf } from '#lib/systems/registry.ts';
+
+import type { History } from './history.ts';
+import { createPlacement, withoutRepeats } from './placement.ts';
+import { loadHistories, readLimits, vectorAt } from './readings.ts';
+import type { LimitReading } from './readings.ts';
+import { TrackedLimit } from './tracked-limit.ts';
+import type { Outlook } from './tracked-limit.ts';
+
+/** All that is known about a limit. */
+export interface Limit extends Outlook {
+  readonly reading: LimitReading;
+  readonly history: History;
+  readonly nodes: readonly NodeId[];
+  /** The rule that warns about it in place of the general ones. */
+  readonly rule: string | null;
+  /** What holds the largest part of it; null: not known, or nothing holds much. */
+  readonly holder: Holder | null;
+}
+
+const UNAMES = parsePromql('node_uname_info');
+const HELD = parsePromql(LIMIT_METRICS.held);
+/** Less than this share of what is used explains nothing. */
+const MIN_HELD_SHARE = 0.2;
+/** The histories that are read in one turn after a start. Those of limits that may have an alert never wait. */
+const LOADS = 50;
+const URGENT_SHARE = 0.5;
+/** For how long a limit that is no longer reported may still explain a failure. */
+const KEPT_MS: Ms = 600_000;
+/** A host has several file systems. One that was full long before a member failed is probably not the member's. */
+const RECENT_MS: Ms = 3_600_000;
+
+const ruleOf = ({ source, labels }: LimitReading, { clusters }: Topology): string | null =>
+  source.of === 'member'
+    ? (systemOf(clusters.get(labels.cluster ?? '')?.system ?? '')?.rules?.find(
+        ({ limit }) => limit === labels.resource,
+      )?.name ?? null)
+    : (source.rule?.name ?? null);
+
+const holderAmong = (held: readonly VectorSample[], used: number, allowed: number): Holder | null => {
+  const [most] = held
+    .filter(({ value }) => value >= MIN_HELD_SHARE * used && value <= allowed)
+    .sort((a, b) => b.value - a.value);
+  const { holder = '', part = '', node = '' } = most?.labels ?? {};
+  return most !== undefined && isHolder(holder)
+    ? { kind: holder, name: part, node, amount: most.value }
+    : null;
+};
+
+/** Follows all limits through the samples. */
+export const createLimits = (samples: Samples) => {
+  const tracked = new Map<string, TrackedLimit>();
+  /** With those that were reported lately. */
+  const known = new Map<string, Limit>();
+  let current: readonly Limit[] = [];
+
+  function* track(readings: readonly LimitReading[], now: Ms): Task<TrackedLimit[]> {
+    for (const [key, { seenAt }] of tracked)
+      if (now - seenAt > KEPT_MS || now < seenAt) for (const map of [tracked, known]) map.delete(key);
+    const limits = readings.map((reading) => {
+      const limit = tracked.get(reading.key) ?? new TrackedLimit(reading, now);
+      tracked.set(reading.key, limit);
+      return limit;
+    });
+    const loading = limits
+      .filter(({ isLoaded }) => !isLoaded)
+      .filter(({ reading: { free, allowed } }, i) => i < LOADS || free < URGENT_SHARE * (allowed ?? 0));
+    yield* loadHistories(samples, loading, now);
+    for (const limit of loading) limit.noteLoaded();
+    for (const [i, reading] of readings.entries()) {
+      limits[i]?.update(reading, now);
+      if (i % 64 === 0) yield;
+    }
+    return limits;
+  }
+
+  return {
+    /** Reads and forecasts all limits. Call it every 15 seconds. */
+    *update(topology: Topology, now: Ms): Task<void> {
+      const all = yield* readLimits(samples, now);
+      const unames = (yield* vectorAt(samples, UNAMES, now)).map(({ labels }) => labels);
+      const nodesOf = createPlacement(topology, all, unames);
+      const limits = yield* track(withoutRepeats(all, nodesOf, topology), now);
+      const held = Map.groupBy(
+        yield* vectorAt(samples, HELD, now),
+        ({ labels }) => `${labels.node} ${labels.resource}`,
+      );
+      current = limits.map(({ reading, history, outlook }): Limit => {
+        const nodes = nodesOf(reading);
+        const own = nodes.flatMap((node) => held.get(`${node} ${reading.labels.resource}`) ?? []);
+        // A member that has failed no longer says what held the resource.
+        const last = outlook.reachedAt === null ? null : (known.get(reading.key)?.holder ?? null);
+        const holder = holderAmong(own, outlook.allowed - reading.free, outlook.allowed) ?? last;
+        return { ...outlook, reading, history, nodes, holder, rule: ruleOf(reading, topology) };
+      });
+      for (const limit of current) known.set(limit.reading.key, limit);
+    },
+    current: (): readonly Limit[] => current,
+    /** The limits that would explain the failure of a node. */
+    reached: (now: Ms): ReachedLimit[] =>
+      [...known.values()].flatMap(({ reading: { source, labels }, reachedAt, nodes, holder }) => {
+        const { resource, part = '' } = labels;
+        if (reachedAt === null || RESOURCES[resource].breaksMember !== true) return [];
+        if (source.of === 'host' && now - reachedAt > RECENT_MS) return [];
+        return nodes.map((node) => ({
+          node,
+          resource,
+          part,
+          ...(holder?.node === node && { holder: { kind: holder.kind, name: holder.name } }),
+        }));
+      }),
+  };
+};
+
+/** The series that rules read. Only a confirmed forecast has a time left. */
+export const seriesOf = (limits: readonly Limit[], now: Ms): { labels: Labels; value: number }[] =>
+  limits.flatMap(({ reading, rule, usedShare, forecast }) => {
+    const sample = (name: string, value: number) => ({
+      labels: { __name__: name, ...reading.labels, ...(rule !== null && { rule }) },
+      value,
+    });
+    return [
+      ...(reading.source.has === 'expiry' ? [] : [sample(LIMIT_METRICS.usedShare, usedShare)]),
+      ...(forecast?.isConfirmed === true
+        ? [sample(LIMIT_METRICS.timeLeft, Math.max(0, Math.round((forecast.fullAt - now) / 1000)))]
+        : []),
+    ];
+  });

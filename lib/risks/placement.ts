@@ -1,0 +1,115 @@
+import type { Topology } from '#lib/alerting/node-clusters.ts';
+import type { NodeStatus } from '#lib/events/projection.ts';
+import { unread } from '#lib/infrastructure/hosts.ts';
+import { exporterFinder } from '#lib/infrastructure/node-hosts.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { hostNamed } from '#lib/model/clusters/place.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+
+import type { LimitReading } from './readings.ts';
+
+/** The monitored nodes that depend on a limit. */
+export type NodesOf = (reading: LimitReading) => readonly NodeId[];
+
+const podOf = ({ id, name, address = id, labels }: NodeStatus): string[] => [
+  labels.pod ?? name,
+  hostNamed(address).split('.')[0] ?? '',
+];
+
+/** A claim has the name of its pod, after that of its template if a StatefulSet has made it. */
+const ownersOf = (claim: string): string[] =>
+  claim.split('-').map((_part, i, parts) => parts.slice(i).join('-'));
+
+const isInNamespace = ({ id, address = id, labels }: NodeStatus, namespace: string): boolean =>
+  labels.namespace === undefined
+    ? !address.includes('.svc') || address.includes(`.${namespace}.svc`)
+    : labels.namespace === namespace;
+
+const once = <T>(make: () => T): (() => T) => {
+  let made: T | undefined;
+  return () => (made ??= make());
+};
+
+/**
+ * Joins limits to nodes.
+ * @param unames the labels of the series `node_uname_info`
+ */
+export const createPlacement = (
+  { nodes, clusters }: Topology,
+  readings: readonly LimitReading[],
+  unames: readonly Labels[],
+): NodesOf => {
+  const byExporter = once(() => {
+    const named = new Map(unames.map((labels) => [labels.instance, labels]));
+    const hosts = readings.flatMap(({ source, labels }) =>
+      source.of === 'host' ? unread(named.get(labels.instance) ?? labels) : [],
+    );
+    return Map.groupBy(nodes.values(), exporterFinder(hosts));
+  });
+  const byPod = once(() =>
+    Map.groupBy(
+      [...nodes.values()].flatMap((node) => [...new Set(podOf(node))].map((pod) => ({ pod, node }))),
+      ({ pod }) => pod,
+    ),
+  );
+  return ({ source, labels: { cluster = '', node, instance = '', namespace = '', part = '' } }) => {
+    if (source.of === 'host') return (byExporter().get(instance) ?? []).map(({ id }) => id);
+    if (source.of === 'volume')
+      return (
+        ownersOf(part)
+          .map((pod) => (byPod().get(pod) ?? []).filter((each) => isInNamespace(each.node, namespace)))
+          .find((found) => found.length > 0)
+          ?.map((each) => each.node.id) ?? []
+      );
+    if (source.of === 'member' && node === undefined)
+      return clusters.get(cluster)?.members.map((member) => member.node) ?? [];
+    return [node ?? instance].filter((id) => nodes.has(id));
+  };
+};
+
+const isWithin = (path: string, mountpoint: string): boolean =>
+  `${path}/`.startsWith(mountpoint.endsWith('/') ? mountpoint : `${mountpoint}/`);
+
+/** Whether two readings of the same machine are about one file system. Their sources read it at different times. */
+const isSameDisk = (own: LimitReading, host: LimitReading, others: readonly LimitReading[]): boolean => {
+  const path = own.labels.part ?? '';
+  const [innermost] = others
+    .filter(({ labels }) => labels.instance === host.labels.instance && isWithin(path, labels.part ?? ''))
+    .sort((a, b) => (b.labels.part ?? '').length - (a.labels.part ?? '').length);
+  const hasSameSize = own.allowed !== null && Math.abs(own.allowed / (host.allowed ?? 0) - 1) < 0.11;
+  // A path in a container says nothing about its host.
+  return host.source.of === 'volume'
+    ? hasSameSize
+    : innermost === host && (hasSameSize || own.allowed === null);
+};
+
+/** Leaves out what another reading says as well, so that one cause makes one alert. A member knows best when its writes stop. */
+export const withoutRepeats = (
+  readings: readonly LimitReading[],
+  nodesOf: NodesOf,
+  { nodes }: Topology,
+): LimitReading[] => {
+  const { member: own = [], host: ofHosts = [] } = Object.groupBy(readings, ({ source }) => source.of);
+  if (own.length === readings.length) return own;
+  const byNode = Map.groupBy(own, ({ labels }) => `${labels.node} ${labels.resource}`);
+  const disks = Map.groupBy(ofHosts, ({ labels }) => `${labels.instance} ${labels.resource}`);
+  const hostOf = (id = ''): string => hostNamed(nodes.get(id)?.address ?? id);
+  const sizes = new Set(
+    own.map(({ labels, allowed }) => `${hostOf(labels.node)} ${labels.resource} ${allowed}`),
+  );
+
+  return readings.filter((reading) => {
+    const { source, labels, series, allowed } = reading;
+    if (source.of === 'member' || source.of === 'connection') return true;
+    if (source.of === 'exporter')
+      return !sizes.has(`${hostNamed(labels.instance ?? '')} ${labels.resource} ${allowed}`);
+    const reported = nodesOf(reading).flatMap((id) => byNode.get(`${id} ${labels.resource}`) ?? []);
+    const others = disks.get(`${labels.instance} ${labels.resource}`) ?? [];
+    const isBindMount =
+      series.device?.startsWith('/') === true &&
+      others.some(
+        (other) => other.series.device === series.device && (other.labels.part ?? '') < (labels.part ?? ''),
+      );
+    return !isBindMount && !reported.some((each) => isSameDisk(each, reading, others));
+  });
+};

@@ -1,0 +1,162 @@
+import type { SilencesService } from '#lib/alerting/silences/service/silences.ts';
+import type { Projection } from '#lib/events/projection.ts';
+import { keepWriting } from '#lib/infrastructure/service/keep-writing.ts';
+import type { Samples } from '#lib/infrastructure/sources.ts';
+import type { Appender } from '#lib/metrics/tsdb/appender.ts';
+import { refusal } from '#lib/model/refusal.ts';
+import type { ReachedLimit } from '#lib/model/risks/limit.ts';
+import type { Labels } from '#lib/model/series/labels.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Scheduler } from '#lib/runtime/scheduler.ts';
+
+import { riskOfLimit } from '../limit-risks.ts';
+import { createLimits, seriesOf } from '../limits.ts';
+import { isAbout, listRisks, matchersOf } from '../listing.ts';
+import type { ListedRisk } from '../listing.ts';
+import type { Risk } from '../risk.ts';
+import { shownLimit } from '../shown.ts';
+import { standingRisks } from '../standing-risks.ts';
+
+export interface RisksOptions {
+  readonly clock: Clock;
+  readonly samples: Samples;
+  readonly scheduler: Scheduler;
+  readonly projection: () => Projection;
+  readonly silences: () => Pick<SilencesService, 'silence' | 'silences' | 'expire'>;
+}
+
+/** Null: any. */
+export interface RiskQuery {
+  readonly cluster: string | null;
+  readonly node: string | null;
+  readonly limit: number;
+}
+
+/** As often as the series of members are written. */
+const TURN_MS: Ms = 15_000;
+/** For how long all readers share the standing risks. */
+const SHARED_MS: Ms = 5000;
+
+/** Forecasts all limits, and lists them with the standing risks. */
+export const createRisks = ({ clock, samples, scheduler, projection, silences }: RisksOptions) => {
+  const limits = createLimits(samples);
+  let shared: { readonly at: Ms; readonly standing: Promise<Risk[]> } | null = null;
+
+  const all = async (): Promise<ListedRisk[]> => {
+    if (shared === null || clock.mono() - shared.at > SHARED_MS)
+      shared = {
+        at: clock.mono(),
+        standing: scheduler.run('query', standingRisks(samples, projection(), clock.wall())),
+      };
+    const standing = await shared.standing;
+    const stored = silences()
+      .silences()
+      .map(({ id, draft }) => ({ ...draft, id }));
+    return listRisks({ limits: limits.current(), standing, silences: stored }, projection(), clock.wall());
+  };
+  const byId = async (id: string): Promise<ListedRisk> => {
+    const risk = (await all()).find((each) => each.id === id);
+    if (risk === undefined) throw refusal('not-found', `no present risk has the id "${id}"`);
+    return risk;
+  };
+
+  const service = {
+    list: async ({ cluster, node, limit }: RiskQuery) => {
+      const at = clock.wall();
+      const risks = (await all()).filter(
+        ({ clusters, nodes }) =>
+          (cluster === null || clusters.includes(cluster)) && (node === null || nodes.includes(node)),
+      );
+      const open = risks.filter(({ acceptance }) => acceptance === null).length;
+      return {
+        at,
+        counts: { open, accepted: risks.length - open },
+        risks: risks
+          .slice(0, limit)
+          .map((risk) => ({ ...risk, limit: risk.limit && shownLimit(risk.limit, at) })),
+      };
+    },
+    /** All limits of some nodes, near or not. */
+    limits: ({ cluster, node, limit }: RiskQuery) => {
+      const at = clock.wall();
+      const members =
+        cluster === null
+          ? null
+          : (projection().clusters.get(cluster)?.members ?? []).map((each) => each.node);
+      const asked = node === null ? members : [node].filter((id) => members?.includes(id) !== false);
+      const own = limits
+        .current()
+        .filter(({ nodes }) => asked === null || nodes.some((id) => asked.includes(id)));
+      const withDisk = new Set(
+        own.flatMap(({ reading, nodes }) => (reading.labels.resource === 'disk' ? nodes : [])),
+      );
+      return {
+        at,
+        limits: own
+          .sort((a, b) => b.usedShare - a.usedShare)
+          .slice(0, limit)
+          .map((each) => shownLimit(each, at)),
+        withoutDisk: (asked ?? []).filter((id) => !withDisk.has(id)),
+      };
+    },
+    /** The clusters that a risk is about; null: none, or its machine may serve others, too. @throws if there is no such risk */
+    clustersOf: async (id: string): Promise<readonly string[] | null> => {
+      const { clusters, limit } = await byId(id);
+      return clusters.length === 0 || limit?.reading.source.of === 'host' ? null : clusters;
+    },
+    /** Accepts a risk, or changes the reason and the date. @throws if there is no such risk, or the date has passed */
+    accept: async (id: string, reason: string, until: Ms, actor: string): Promise<void> => {
+      const { acceptance, warnings, severity } = await byId(id);
+      if (severity === 'critical')
+        throw refusal(
+          'conflict',
+          'this limit is about to be reached, so it can’t be accepted; silence its alert instead',
+        );
+      const draft = {
+        matchers: acceptance?.matchers ?? matchersOf(warnings),
+        startsAt: acceptance?.startsAt ?? clock.wall(),
+        endsAt: until,
+        createdBy: actor,
+        comment: reason,
+      };
+      await silences().silence({ id: acceptance?.id ?? null, draft, expected: null, actor });
+    },
+    /** Ends an acceptance, if there is one. @throws if there is no such risk */
+    reopen: async (id: string, actor: string): Promise<void> => {
+      const { acceptance } = await byId(id);
+      if (acceptance !== null) await silences().expire({ id: acceptance.id, expected: null, actor });
+    },
+  };
+
+  return {
+    service,
+    /** The risk that an alert with these labels is about; null: none. */
+    ofAlert: (labels: Labels): Risk | null => {
+      const limit = limits.current().find((each) => isAbout(each, labels));
+      return limit === undefined ? null : riskOfLimit(limit, projection(), clock.wall());
+    },
+    /** @param onReached gets the limits that would explain a failure, after each turn */
+    run: (
+      appender: Appender,
+      onReached: (reached: ReachedLimit[]) => void,
+      signal: AbortSignal,
+    ): Promise<void> =>
+      keepWriting(
+        {
+          task: 'forecasting limits',
+          minPauseMs: TURN_MS,
+          maxPauseMs: 4 * TURN_MS,
+          read: async (at) => {
+            await scheduler.run('rules', limits.update(projection(), at));
+            onReached(limits.reached(at));
+            return seriesOf(limits.current(), at);
+          },
+        },
+        appender,
+        clock,
+        signal,
+      ),
+  };
+};
+
+export type RisksService = ReturnType<typeof createRisks>['service'];

@@ -1,0 +1,89 @@
+import { RESOURCES } from '#lib/model/risks/limit.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { createForecaster, NEAR_SHARE } from './forecast.ts';
+import type { Forecast } from './forecast.ts';
+import { History } from './history.ts';
+import type { LimitReading } from './readings.ts';
+
+/** A limit with what its history says. */
+export interface Outlook {
+  readonly allowed: number;
+  readonly usedShare: number;
+  readonly forecast: Forecast | null;
+  /** Since when so little is left that a member may fail; null: there is room. */
+  readonly reachedAt: Ms | null;
+}
+
+export const FULL_SHARE = 0.995;
+/** Some systems allocate their logs in files of this size, and fail when the next one doesn't fit. */
+const SEGMENT_BYTES = 64 * 2 ** 20;
+/** A member may fail between two readings. */
+const READ_MS: Ms = 60_000;
+/** Programs renew certificates and tokens by four fifths of their lifetime. */
+const RENEWED_SHARE = 0.85;
+/** A forecast stays unless the new one differs by this share of the time left, so that an alert doesn't flap. */
+const STEADY_SHARE = 0.1;
+
+const steadied = (next: Forecast | null, before: Forecast | null, now: Ms): Forecast | null =>
+  next !== null &&
+  before !== null &&
+  Math.abs(next.fullAt - before.fullAt) < STEADY_SHARE * (next.fullAt - now)
+    ? { ...next, fullAt: before.fullAt }
+    : next;
+
+/** Follows one limit from reading to reading. */
+export class TrackedLimit {
+  readonly history = new History();
+  reading: LimitReading;
+  /** When it was last read. */
+  seenAt: Ms;
+  outlook: Outlook = { allowed: 0, usedShare: 0, forecast: null, reachedAt: null };
+  /** Whether the history has the stored samples. */
+  isLoaded = false;
+  #forecast: ReturnType<typeof createForecaster>;
+
+  constructor(reading: LimitReading, at: Ms) {
+    this.reading = reading;
+    this.seenAt = at;
+    this.#forecast = createForecaster(this.history, RESOURCES[reading.labels.resource]);
+  }
+
+  /** Call it when the stored samples have been added to the history. */
+  noteLoaded(): void {
+    this.isLoaded = true;
+    this.#forecast = createForecaster(this.history, RESOURCES[this.reading.labels.resource]);
+  }
+
+  update(reading: LimitReading, now: Ms): void {
+    this.reading = reading;
+    this.seenAt = now;
+    const { free, labels } = reading;
+    this.history.add(now, -free);
+    const { low, high } = this.history.range();
+    const allowed = reading.allowed ?? Math.max(0, -low, free);
+    const usedShare = allowed > 0 ? 1 - free / allowed : Number(reading.source.has !== 'expiry');
+    const { unit } = RESOURCES[labels.resource];
+    const isFull = usedShare >= FULL_SHARE;
+    /** One that has always been this full, such as a partition for booting, is no news. */
+    const hasFilled = allowed > 0 && 1 + low / allowed < Math.min(usedShare - 0.01, FULL_SHARE);
+
+    let forecast: Forecast | null = null;
+    if (unit === 'expiry')
+      forecast = { fullAt: now + 1000 * free, isConfirmed: usedShare >= RENEWED_SHARE, since: now };
+    else if (isFull && hasFilled)
+      forecast = { fullAt: now, isConfirmed: true, since: this.outlook.forecast?.since ?? now };
+    // Most limits hardly move, and fitting them would be most of the work.
+    else if (high - low > free / 50)
+      forecast = steadied(this.#forecast({ free, allowed }, now), this.outlook.forecast, now);
+
+    const isTight =
+      isFull ||
+      (usedShare >= NEAR_SHARE && unit === 'bytes' && free <= SEGMENT_BYTES) ||
+      (forecast !== null && forecast.fullAt - now <= READ_MS);
+    // A crash may free a little.
+    const isStill = this.outlook.reachedAt !== null && usedShare >= NEAR_SHARE;
+    const reachedAt = (isTight && hasFilled) || isStill ? (this.outlook.reachedAt ?? now) : null;
+    this.outlook = { allowed, usedShare, forecast, reachedAt };
+  }
+}

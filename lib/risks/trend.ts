@@ -1,0 +1,89 @@
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Bucket } from './history.ts';
+
+/** A straight line through the highs of the latest buckets. */
+export interface Trend {
+  readonly from: Ms;
+  readonly to: Ms;
+  /** The line's level at `to`. */
+  readonly level: number;
+  /** Per millisecond, with its standard error. */
+  readonly slope: number;
+  readonly slopeError: number;
+  /** How far below the line a level may be while the trend goes on. */
+  readonly spread: number;
+}
+
+const MIN_BUCKETS = 5;
+/** A slope counts if it is this many standard errors. */
+const MIN_SIGNIFICANCE = 6;
+/** Two lines replace one if they remove this many variances from the squared error. */
+const MIN_GAIN = 16;
+/** Real growth is never quite steady. Deviations below this share of it begin no new trend. */
+const MIN_NOISE = 0.03;
+
+/** Returns a least-squares fit for any range of points, in constant time. */
+const createFit = (xs: readonly number[], ys: readonly number[]) => {
+  const totals = (term: (x: number, y: number) => number): ((from: number, to: number) => number) => {
+    const sums = [0];
+    for (const [i, x] of xs.entries()) sums.push((sums[i] ?? 0) + term(x, ys[i] ?? 0));
+    return (from, to) => (sums[to] ?? 0) - (sums[from] ?? 0);
+  };
+  const [sumX, sumY] = [totals((x) => x), totals((_x, y) => y)];
+  const [sumXX, sumXY, sumYY] = [totals((x) => x * x), totals((x, y) => x * y), totals((_x, y) => y * y)];
+  return (from: number, to: number) => {
+    const [count, x, y] = [to - from, sumX(from, to), sumY(from, to)];
+    const xx = sumXX(from, to) - (x * x) / count;
+    const xy = sumXY(from, to) - (x * y) / count;
+    const slope = count > 1 ? xy / xx : 0;
+    const squaredError = Math.max(0, sumYY(from, to) - (y * y) / count - slope * xy);
+    return { slope, intercept: (y - slope * x) / count, squaredError, xx };
+  };
+};
+
+/** The first point after the last change of direction or pace, by binary segmentation. */
+const lastChange = (fit: ReturnType<typeof createFit>, ys: readonly number[], from: number): number => {
+  const end = ys.length;
+  if (end - from < MIN_BUCKETS) return from;
+  let best = { at: from, squaredError: Infinity };
+  for (let at = from + 1; at <= end - 2; at += 1) {
+    const squaredError = fit(from, at).squaredError + fit(at, end).squaredError;
+    if (squaredError < best.squaredError) best = { at, squaredError };
+  }
+  const part = ys.slice(from);
+  const least = MIN_NOISE * (Math.max(...part) - Math.min(...part));
+  const variance = Math.max(best.squaredError / (end - from - 4), least ** 2);
+  const gain = fit(from, end).squaredError - best.squaredError;
+  return least > 0 && gain > MIN_GAIN * variance ? lastChange(fit, ys, best.at) : from;
+};
+
+/** The growth that goes on until the last bucket; null: there is none, or noise could explain it. */
+export const trendOf = (buckets: readonly Bucket[]): Trend | null => {
+  const last = buckets.at(-1);
+  if (last === undefined || buckets.length < MIN_BUCKETS) return null;
+  const ys = buckets.map(({ high }) => high - last.high);
+  const fit = createFit(
+    buckets.map(({ at }) => at - last.at),
+    ys,
+  );
+  const first = lastChange(fit, ys, 0);
+  const run = buckets.slice(first);
+  if (run.length < MIN_BUCKETS) return null;
+  const { slope, intercept, squaredError, xx } = fit(first, buckets.length);
+  const deviation = Math.sqrt(squaredError / (run.length - 2));
+  const slopeError = deviation / Math.sqrt(xx);
+  if (!(slope > MIN_SIGNIFICANCE * slopeError)) return null;
+  const from = run[0]?.at ?? last.at;
+  const ranges = run.map(({ low, high }) => high - low).sort((a, b) => a - b);
+  const stepMs = (last.at - from) / (run.length - 1);
+  const swing = Math.max(0, (ranges[run.length >> 1] ?? 0) - slope * stepMs);
+  return {
+    from,
+    to: last.at,
+    level: last.high + intercept,
+    slope,
+    slopeError,
+    spread: swing + 4 * deviation,
+  };
+};

@@ -23,6 +23,9 @@ const RESOURCE_TABLE = {
   memory: { unit: 'bytes' },
   connections: { unit: 'count', followsLoad: true },
   'file-descriptors': { unit: 'count', followsLoad: true, breaksMember: true },
+  shards: { unit: 'count', isOfCluster: true },
+  /** The time that the log of a MongoDB primary covers. The member that lags most uses it. */
+  oplog: { unit: 'seconds', isOfCluster: true },
   certificate: { unit: 'expiry' },
   /** The one that Quorate shows. */
   'client-certificate': { unit: 'expiry' },

@@ -29,7 +29,10 @@ const MAX_REACH = 20;
 const MAX_LAG = 0.25;
 /** Below this share, no growth is confirmed. */
 const LASTING_SHARE = 0.6;
-/** Growth is confirmed when it has lasted that long, or has taken half of the room and reached that share. */
+/**
+ * Growth is confirmed when it has lasted that long and an eighth of the time left, or has taken half of the room and reached
+ * that share.
+ */
 const STORED = { lastingMs: 2 * HOUR_MS, burstShare: 0.8 };
 const FOLLOWING_LOAD = { lastingMs: 24 * HOUR_MS, burstShare: NEAR_SHARE };
 const FINEST_MS = Math.min(...STEPS_MS);
@@ -71,10 +74,13 @@ const timesReclaimed = (
 export const createForecaster = (history: History, { followsLoad }: Pick<Resource, 'followsLoad'>) => {
   const { lastingMs, burstShare } = followsLoad === true ? FOLLOWING_LOAD : STORED;
   const fitted = new Map<Ms, { readonly step: number; readonly trend: Trend | null }>();
-  const trendAt = (stepMs: Ms, now: Ms): Trend | null => {
+  const trendAt = (stepMs: Ms, free: number, now: Ms): Trend | null => {
     const step = Math.floor(now / stepMs);
     const known = fitted.get(stepMs);
     if (known?.step === step) return known.trend;
+    // Most limits hardly move, and fitting them would be most of the work.
+    const { low, high } = history.range(stepMs);
+    if (free > MAX_REACH * (high - low)) return null;
     // The high of a step that hasn't ended may be yet to come.
     const trend = trendOf(history.buckets(stepMs).filter(({ at }) => stepMs === FINEST_MS || at <= now));
     fitted.set(stepMs, { step, trend });
@@ -87,13 +93,13 @@ export const createForecaster = (history: History, { followsLoad }: Pick<Resourc
     const holds = (trend: Trend): boolean =>
       onLine(trend) + free <= trend.spread + MAX_LAG * free &&
       free <= MAX_REACH * trend.slope * (trend.to - trend.from);
-    const trends = STEPS_MS.flatMap((stepMs) => trendAt(stepMs, now) ?? []).filter(holds);
+    const trends = STEPS_MS.flatMap((stepMs) => trendAt(stepMs, free, now) ?? []).filter(holds);
     const forecasts = distinct(trends).flatMap((trend): Forecast[] => {
       const room = Math.max(0, Math.min(free, -onLine(trend)));
       const reclaimed = timesReclaimed(history, trend, -room, allowed);
       if (reclaimed > 1) return [];
       const [lastedMs, leftMs, share] = [trend.to - trend.from, room / trend.slope, 1 - room / allowed];
-      const isLasting = share >= LASTING_SHARE && lastedMs >= lastingMs;
+      const isLasting = share >= LASTING_SHARE && lastedMs >= lastingMs + leftMs / 8;
       const isConfirmed = reclaimed === 0 && (isLasting || (share >= burstShare && lastedMs >= leftMs));
       return [{ fullAt: now + leftMs, isConfirmed, since: trend.from }];
     });

@@ -52,11 +52,11 @@ export class History {
     return found;
   }
 
-  /** The lowest and the highest level of all. */
-  range(): Pick<Bucket, 'low' | 'high'> {
+  /** The lowest and the highest level at one resolution. Absent: the coarsest, which has seen every sample. */
+  range(stepMs?: Ms): Pick<Bucket, 'low' | 'high'> {
+    const first = stepMs === undefined ? 0 : 2 * BUCKETS * STEPS_MS.indexOf(stepMs);
     let [low, high] = [Infinity, -Infinity];
-    // The coarsest resolution has seen every sample.
-    for (let i = 0; i < 2 * BUCKETS; i += 1) {
+    for (let i = first; i < first + 2 * BUCKETS; i += 1) {
       const level = this.#levels[i] ?? Number.NaN;
       if (level < low) low = level;
       if (level > high) high = level;

@@ -60,7 +60,7 @@ export class TrackedLimit {
     this.seenAt = now;
     const { free, labels } = reading;
     this.history.add(now, -free);
-    const { low, high } = this.history.range();
+    const { low } = this.history.range();
     const allowed = reading.allowed ?? Math.max(0, -low, free);
     const usedShare = allowed > 0 ? 1 - free / allowed : Number(reading.source.has !== 'expiry');
     const { unit } = RESOURCES[labels.resource];
@@ -73,9 +73,7 @@ export class TrackedLimit {
       forecast = { fullAt: now + 1000 * free, isConfirmed: usedShare >= RENEWED_SHARE, since: now };
     else if (isFull && hasFilled)
       forecast = { fullAt: now, isConfirmed: true, since: this.outlook.forecast?.since ?? now };
-    // Most limits hardly move, and fitting them would be most of the work.
-    else if (high - low > free / 50)
-      forecast = steadied(this.#forecast({ free, allowed }, now), this.outlook.forecast, now);
+    else forecast = steadied(this.#forecast({ free, allowed }, now), this.outlook.forecast, now);
 
     const isTight =
       isFull ||

@@ -44,6 +44,7 @@ export const readRisks = async ({ cluster, node, limit }: RiskQuery, lang: Lang)
       severity,
       clusters: [...risk.clusters],
       nodes: [...risk.nodes],
+      scope: risk.scope,
       title: textDto(risk.title, lang),
       why: textOrNull(risk.why, lang),
       next: textDto(risk.next, lang),

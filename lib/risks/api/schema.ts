@@ -48,6 +48,8 @@ export const RiskSchema = z.object({
   severity: z.enum(['critical', 'warning', 'info']),
   clusters: z.array(z.string()),
   nodes: z.array(z.string()),
+  /** The clusters whose editors may accept it together; null: only editors of everything may. */
+  scope: z.array(z.string()).nullable(),
   /** One sentence, with the time that is left. */
   title: TextSchema,
   /** What holds the resource, or what could happen; null: not known. */

@@ -37,6 +37,10 @@ const TURN_MS: Ms = 15_000;
 /** For how long all readers share the standing risks. */
 const SHARED_MS: Ms = 5000;
 
+/** The clusters that a risk is about; null: none, or its machine may serve others, too. */
+const scopeOf = ({ clusters, limit }: Risk): string[] | null =>
+  clusters.length === 0 || limit?.reading.source.of === 'host' ? null : [...clusters];
+
 /** Forecasts all limits, and lists them with the standing risks. */
 export const createRisks = ({ clock, samples, scheduler, projection, silences }: RisksOptions) => {
   const limits = createLimits(samples);
@@ -73,7 +77,11 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
         counts: { open, accepted: risks.length - open },
         risks: risks
           .slice(0, limit)
-          .map((risk) => ({ ...risk, limit: risk.limit && shownLimit(risk.limit, at) })),
+          .map((risk) => ({
+            ...risk,
+            scope: scopeOf(risk),
+            limit: risk.limit && shownLimit(risk.limit, at),
+          })),
       };
     },
     /** All limits of some nodes, near or not. */
@@ -99,11 +107,8 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
         withoutDisk: (asked ?? []).filter((id) => !withDisk.has(id)),
       };
     },
-    /** The clusters that a risk is about; null: none, or its machine may serve others, too. @throws if there is no such risk */
-    clustersOf: async (id: string): Promise<readonly string[] | null> => {
-      const { clusters, limit } = await byId(id);
-      return clusters.length === 0 || limit?.reading.source.of === 'host' ? null : clusters;
-    },
+    /** @throws if there is no such risk */
+    clustersOf: async (id: string) => scopeOf(await byId(id)),
     /** Accepts a risk, or changes the reason and the date. @throws if there is no such risk, or the date has passed */
     accept: async (id: string, reason: string, until: Ms, actor: string): Promise<void> => {
       const { acceptance, warnings, severity } = await byId(id);

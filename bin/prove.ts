@@ -37,6 +37,7 @@ const PROOFS: Readonly<
   delivery: { args: ['bench/delivery.ts'], isMarkdown: true },
   race: { args: ['bench/race.ts'], isMarkdown: true },
   pauses: { args: ['bench/pauses.ts'], isUnbuilt: true, isMarkdown: true },
+  forecasts: { args: ['--conditions=react-server', 'bench/forecasts.ts'], isUnbuilt: true },
   explanations: { args: ['--conditions=react-server', 'bench/explanations.ts'] },
   sites: { args: ['--conditions=react-server', 'bench/sites.ts'] },
   'full-disk': { args: ['bench/full-disk.ts'] },

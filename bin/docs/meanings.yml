@@ -257,6 +257,14 @@ series:
   quorate_member_info: Always 1, with the `membership`, such as `voter` or `learner`.
   quorate_member_role: 1 for the current `role`, such as `leader` or `follower`, else 0.
   quorate_member_alarm: 1 for each `alarm` that its `system` reports.
+  quorate_member_risk: 1 for each `risk` among its settings.
+  quorate_member_version: 1, with the `version` of its program.
+  quorate_limit_free: What a member has left of a `resource`, in bytes, seconds or as a count.
+  quorate_limit_allowed: How much of it the member may use; for a token, its lifetime in seconds.
+  quorate_limit_expiry_timestamp_seconds: When a token or certificate that a member reports expires.
+  quorate_limit_held: How much of a `resource` a `holder` has, whose name is `part`.
+  quorate_limit_used_ratio: The used share of any limit, also of hosts and volumes. `rule` names its own warning, if it has one.
+  quorate_limit_time_left_seconds: The time until it is reached. It exists only while a forecast is confirmed.
   quorate_member_partly_unread: 1 for two minutes after an endpoint with alarms or values has stopped responding, and otherwise absent.
   quorate_member_heard_by: Peers that report that they hear it.
   quorate_member_unheard_by: Peers that report that they don’t.

@@ -2,7 +2,7 @@ import type { Resource } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { STEPS_MS } from './history.ts';
-import type { History } from './history.ts';
+import type { Bucket, History } from './history.ts';
 import { trendOf } from './trend.ts';
 import type { Trend } from './trend.ts';
 
@@ -35,38 +35,54 @@ const LASTING_SHARE = 0.6;
  */
 const STORED = { lastingMs: 2 * HOUR_MS, burstShare: 0.8 };
 const FOLLOWING_LOAD = { lastingMs: 24 * HOUR_MS, burstShare: NEAR_SHARE };
+/** Slopes within this factor are the same growth. */
+const SAME_PACE = 1.25;
 const FINEST_MS = Math.min(...STEPS_MS);
 
-/** The trends at each resolution, the longest first. Those that say the same as a longer one are left out. */
-const distinct = (trends: readonly Trend[]): Trend[] =>
+const levelAt = ({ level, slope, to }: Trend, at: Ms): number => level + slope * Math.max(0, at - to);
+
+/** Joins the trends that several resolutions show of the same growth. The longest comes first. */
+const joined = (trends: readonly Trend[]): Trend[] =>
   trends.reduce<Trend[]>((kept, trend) => {
     const longer = kept.at(-1);
-    if (longer === undefined) return [trend];
-    // It has more points for about the same time.
-    if (trend.to - trend.from >= 0.75 * (longer.to - longer.from)) return [...kept.slice(0, -1), trend];
-    return trend.slope - 3 * trend.slopeError > 1.25 * longer.slope ? [...kept, trend] : kept;
+    const error = 3 * trend.slopeError;
+    if (longer === undefined || trend.slope - error > SAME_PACE * longer.slope) return [...kept, trend];
+    // The finer one has more points, if it covers about the same time.
+    const best = trend.to - trend.from >= 0.75 * (longer.to - longer.from) ? trend : longer;
+    if (best === longer && SAME_PACE * (trend.slope + error) < longer.slope) return kept;
+    const whole = { from: Math.min(longer.from, trend.from), to: trend.to, level: levelAt(best, trend.to) };
+    return [...kept.slice(0, -1), { ...best, ...whole }];
   }, []);
 
-/** How often the level was about as high before a trend began, and then fell again. A peak near the limit was no routine. */
+/** Each fall by at least `least` that comes after a rise by as much, or at the beginning. */
+const fallsIn = (buckets: readonly Bucket[], least: number): { peak: number; trough: number }[] => {
+  const falls: { peak: number; trough: number }[] = [];
+  let [peak, fall]: [number, (typeof falls)[number] | null] = [-Infinity, null];
+  for (const { low, high } of buckets) {
+    if (fall === null && low < peak - least) falls.push((fall = { peak, trough: low }));
+    if (fall === null) peak = Math.max(peak, high);
+    else if (high > fall.trough + least) [peak, fall] = [high, null];
+    else fall.trough = Math.min(fall.trough, low);
+  }
+  return falls;
+};
+
+/** How often about as much as a trend has gained was reclaimed before. A cycle that comes near the limit is no routine. */
 const timesReclaimed = (
   history: History,
-  { from, to, slope }: Trend,
-  level: number,
+  { from, to, level, slope, swing }: Trend,
   allowed: number,
 ): number => {
   const rise = slope * (to - from);
-  const counts = STEPS_MS.map((stepMs) => {
-    let [count, peak] = [0, -Infinity];
-    for (const { at, low, high } of history.buckets(stepMs)) {
-      if (at > from + stepMs) break;
-      if (low < peak - rise / 2) {
-        if (1 + peak / allowed < NEAR_SHARE) count += 1;
-        peak = -Infinity;
-        if (at > from) break;
-      } else if (high >= level - rise / 4) peak = Math.max(peak, high);
-    }
-    return count;
-  });
+  const near = (NEAR_SHARE - 1) * allowed;
+  if (level >= near) return 0;
+  const counts = STEPS_MS.map(
+    (stepMs) =>
+      fallsIn(
+        history.buckets(stepMs).filter(({ at }) => at < from + stepMs),
+        0.75 * rise + swing,
+      ).filter(({ peak, trough }) => peak < near && level - rise + (peak - trough) < near).length,
+  );
   return Math.max(...counts);
 };
 
@@ -81,22 +97,25 @@ export const createForecaster = (history: History, { followsLoad }: Pick<Resourc
     // Most limits hardly move, and fitting them would be most of the work.
     const { low, high } = history.range(stepMs);
     if (free > MAX_REACH * (high - low)) return null;
+    const isCoarse = stepMs > FINEST_MS;
     // The high of a step that hasn't ended may be yet to come.
-    const trend = trendOf(history.buckets(stepMs).filter(({ at }) => stepMs === FINEST_MS || at <= now));
+    const trend = trendOf(
+      history.buckets(stepMs).filter(({ at }) => !isCoarse || at <= now),
+      isCoarse,
+    );
     fitted.set(stepMs, { step, trend });
     return trend;
   };
 
   /** @returns null if it doesn't grow, or only as it has done before each time that it was reclaimed */
   return ({ free, allowed }: Usage, now: Ms): Forecast | null => {
-    const onLine = ({ level, slope, to }: Trend): number => level + slope * Math.max(0, now - to);
     const holds = (trend: Trend): boolean =>
-      onLine(trend) + free <= trend.spread + MAX_LAG * free &&
+      levelAt(trend, now) + free <= trend.swing + 4 * trend.deviation + MAX_LAG * free &&
       free <= MAX_REACH * trend.slope * (trend.to - trend.from);
     const trends = STEPS_MS.flatMap((stepMs) => trendAt(stepMs, free, now) ?? []).filter(holds);
-    const forecasts = distinct(trends).flatMap((trend): Forecast[] => {
-      const room = Math.max(0, Math.min(free, -onLine(trend)));
-      const reclaimed = timesReclaimed(history, trend, -room, allowed);
+    const forecasts = joined(trends).flatMap((trend): Forecast[] => {
+      const room = Math.max(0, Math.min(free, -levelAt(trend, now)));
+      const reclaimed = timesReclaimed(history, trend, allowed);
       if (reclaimed > 1) return [];
       const [lastedMs, leftMs, share] = [trend.to - trend.from, room / trend.slope, 1 - room / allowed];
       const isLasting = share >= LASTING_SHARE && lastedMs >= lastingMs + leftMs / 8;

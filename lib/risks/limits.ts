@@ -11,9 +11,10 @@ import type { VectorSample } from '#lib/query/promql/value.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import type { History } from './history.ts';
-import { createPlacement, withoutRepeats } from './placement.ts';
+import { createPlacement } from './placement.ts';
 import { loadHistories, readLimits, vectorAt } from './readings.ts';
 import type { LimitReading } from './readings.ts';
+import { withoutRepeats } from './repeats.ts';
 import { TrackedLimit } from './tracked-limit.ts';
 import type { Outlook } from './tracked-limit.ts';
 

@@ -47,6 +47,12 @@ const ofHost = (resource: ResourceId, metric: string, allowed: string): LimitSou
   }),
 });
 
+const ofKernel = (resource: ResourceId, metric: string, allowed: string): LimitSource => ({
+  ...ofHost(resource, metric, allowed),
+  has: 'used',
+  filter: '',
+});
+
 /** A volume keeps its history when its pod moves to another kubelet. */
 const ofVolume = (resource: ResourceId, metric: string, allowed: string): LimitSource => ({
   of: 'volume',
@@ -67,9 +73,17 @@ export const SOURCES: readonly LimitSource[] = [
     allowed: LIMIT_METRICS.allowed,
     labelsOf: ofMember,
   },
-  { of: 'member', metric: LIMIT_METRICS.expiry, has: 'expiry', labelsOf: ofMember },
+  {
+    of: 'member',
+    metric: LIMIT_METRICS.expiry,
+    has: 'expiry',
+    allowed: LIMIT_METRICS.allowed,
+    labelsOf: ofMember,
+  },
   ofHost('disk', 'node_filesystem_avail_bytes', 'node_filesystem_size_bytes'),
   ofHost('inodes', 'node_filesystem_files_free', 'node_filesystem_files'),
+  ofKernel('file-descriptors', 'node_filefd_allocated', 'node_filefd_maximum'),
+  ofKernel('tracked-connections', 'node_nf_conntrack_entries', 'node_nf_conntrack_entries_limit'),
   ofVolume('disk', 'kubelet_volume_stats_available_bytes', 'kubelet_volume_stats_capacity_bytes'),
   ofVolume('inodes', 'kubelet_volume_stats_inodes_free', 'kubelet_volume_stats_inodes'),
   {

@@ -20,6 +20,8 @@ export const FULL_SHARE = 0.995;
 const SEGMENT_BYTES = 64 * 2 ** 20;
 /** A member may fail between two readings. */
 const READ_MS: Ms = 60_000;
+/** For how long a limit still counts as reached. */
+const AFTERMATH_MS: Ms = 300_000;
 /** Programs renew certificates and tokens by four fifths of their lifetime. */
 const RENEWED_SHARE = 0.85;
 /** A forecast stays unless the new one differs by this share of the time left, so that an alert doesn't flap. */
@@ -41,6 +43,8 @@ export class TrackedLimit {
   outlook: Outlook = { allowed: 0, usedShare: 0, forecast: null, reachedAt: null };
   /** Whether the history has the stored samples. */
   isLoaded = false;
+  /** The last reading at which it was about to run out. */
+  #tight = { at: -Infinity, free: 0 };
   #forecast: ReturnType<typeof createForecaster>;
 
   constructor(reading: LimitReading, at: Ms) {
@@ -79,9 +83,11 @@ export class TrackedLimit {
       isFull ||
       (usedShare >= NEAR_SHARE && unit === 'bytes' && free <= SEGMENT_BYTES) ||
       (forecast !== null && forecast.fullAt - now <= READ_MS);
-    // A crash may free a little.
-    const isStill = this.outlook.reachedAt !== null && usedShare >= NEAR_SHARE;
-    const reachedAt = (isTight && hasFilled) || isStill ? (this.outlook.reachedAt ?? now) : null;
+    if (isTight && hasFilled) this.#tight = { at: now, free };
+    // The last reading of a member that has failed stays for a while, and a crash may free a little.
+    const isFreed = usedShare < NEAR_SHARE && free > 2 * this.#tight.free;
+    const isReached = now - this.#tight.at <= AFTERMATH_MS && !isFreed;
+    const reachedAt = isReached ? (this.outlook.reachedAt ?? now) : null;
     this.outlook = { allowed, usedShare, forecast, reachedAt };
   }
 }

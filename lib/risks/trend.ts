@@ -11,11 +11,16 @@ export interface Trend {
   /** Per millisecond, with its standard error. */
   readonly slope: number;
   readonly slopeError: number;
-  /** How far below the line a level may be while the trend goes on. */
-  readonly spread: number;
+  /** Of the highs from the line. */
+  readonly deviation: number;
+  /** How much the level usually falls and rises again within a step. */
+  readonly swing: number;
 }
 
-const MIN_BUCKETS = 5;
+/** Two lines would fit fewer points exactly. */
+const MIN_POINTS = 5;
+/** At the coarsest resolution, they cover a day with its backup. */
+const MIN_COARSE_POINTS = 8;
 /** A slope counts if it is this many standard errors. */
 const MIN_SIGNIFICANCE = 6;
 /** Two lines replace one if they remove this many variances from the squared error. */
@@ -45,7 +50,7 @@ const createFit = (xs: readonly number[], ys: readonly number[]) => {
 /** The first point after the last change of direction or pace, by binary segmentation. */
 const lastChange = (fit: ReturnType<typeof createFit>, ys: readonly number[], from: number): number => {
   const end = ys.length;
-  if (end - from < MIN_BUCKETS) return from;
+  if (end - from < MIN_POINTS) return from;
   let best = { at: from, squaredError: Infinity };
   for (let at = from + 1; at <= end - 2; at += 1) {
     const squaredError = fit(from, at).squaredError + fit(at, end).squaredError;
@@ -58,10 +63,21 @@ const lastChange = (fit: ReturnType<typeof createFit>, ys: readonly number[], fr
   return least > 0 && gain > MIN_GAIN * variance ? lastChange(fit, ys, best.at) : from;
 };
 
-/** The growth that goes on until the last bucket; null: there is none, or noise could explain it. */
-export const trendOf = (buckets: readonly Bucket[]): Trend | null => {
+/** Whether two steps make up most of a rise, as an import and a backup would. */
+const isInJumps = (run: readonly Bucket[], rise: number): boolean => {
+  const steps = run.slice(1).map(({ high }, i) => high - (run[i]?.high ?? high));
+  const [largest = 0, second = 0] = steps.sort((a, b) => b - a);
+  return largest + second > rise / 2;
+};
+
+/**
+ * The growth that goes on until the last bucket; null: there is none, or noise could explain it.
+ * @param isCoarse each bucket has many samples. They hide much, so it takes more of them.
+ */
+export const trendOf = (buckets: readonly Bucket[], isCoarse: boolean): Trend | null => {
+  const minBuckets = isCoarse ? MIN_COARSE_POINTS : MIN_POINTS;
   const last = buckets.at(-1);
-  if (last === undefined || buckets.length < MIN_BUCKETS) return null;
+  if (last === undefined || buckets.length < minBuckets) return null;
   const ys = buckets.map(({ high }) => high - last.high);
   const fit = createFit(
     buckets.map(({ at }) => at - last.at),
@@ -69,12 +85,13 @@ export const trendOf = (buckets: readonly Bucket[]): Trend | null => {
   );
   const first = lastChange(fit, ys, 0);
   const run = buckets.slice(first);
-  if (run.length < MIN_BUCKETS) return null;
+  if (run.length < minBuckets) return null;
   const { slope, intercept, squaredError, xx } = fit(first, buckets.length);
   const deviation = Math.sqrt(squaredError / (run.length - 2));
   const slopeError = deviation / Math.sqrt(xx);
   if (!(slope > MIN_SIGNIFICANCE * slopeError)) return null;
   const from = run[0]?.at ?? last.at;
+  if (isCoarse && isInJumps(run, slope * (last.at - from))) return null;
   const ranges = run.map(({ low, high }) => high - low).sort((a, b) => a - b);
   const stepMs = (last.at - from) / (run.length - 1);
   const swing = Math.max(0, (ranges[run.length >> 1] ?? 0) - slope * stepMs);
@@ -84,6 +101,7 @@ export const trendOf = (buckets: readonly Bucket[]): Trend | null => {
     level: last.high + intercept,
     slope,
     slopeError,
-    spread: swing + 4 * deviation,
+    deviation,
+    swing,
   };
 };

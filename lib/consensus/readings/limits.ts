@@ -11,7 +11,7 @@ export type LimitRules<Rule> = {
 } & (
   | { readonly used: Rule; readonly allowed: Rule }
   | { readonly free: Rule; readonly allowed?: Rule }
-  | { readonly expiresAt: Rule }
+  | { readonly expiresAt: Rule; readonly allowed?: Rule }
   | { readonly holder: HolderKind; readonly held: Rule }
 );
 
@@ -39,12 +39,12 @@ export const limitOf = <Rule>(
     const held = numberOf(read(rules.held));
     return held > 0 ? { ...about, holder: rules.holder, held } : null;
   }
-  if ('expiresAt' in rules) {
-    const expiresAt = numberOf(read(rules.expiresAt));
-    return expiresAt > 0 ? { ...about, expiresAt } : null;
-  }
   const allowed = rules.allowed === undefined ? null : numberOf(read(rules.allowed));
   if (allowed !== null && !(allowed > 0 && Number.isFinite(allowed))) return null;
+  if ('expiresAt' in rules) {
+    const expiresAt = numberOf(read(rules.expiresAt));
+    return expiresAt > 0 ? { ...about, expiresAt, allowed } : null;
+  }
   const free = 'free' in rules ? numberOf(read(rules.free)) : (allowed ?? 0) - numberOf(read(rules.used));
   return Number.isFinite(free) ? { ...about, free, allowed } : null;
 };

@@ -75,13 +75,11 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
       return {
         at,
         counts: { open, accepted: risks.length - open },
-        risks: risks
-          .slice(0, limit)
-          .map((risk) => ({
-            ...risk,
-            scope: scopeOf(risk),
-            limit: risk.limit && shownLimit(risk.limit, at),
-          })),
+        risks: risks.slice(0, limit).map((risk) => ({
+          ...risk,
+          scope: scopeOf(risk),
+          limit: risk.limit && shownLimit(risk.limit, at),
+        })),
       };
     },
     /** All limits of some nodes, near or not. */

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { renderText } from '#lib/messages/render.ts';
+
+import { plainGroup } from '../plain-group.ts';
+import { causesIn, nextStepFor } from './stored.ts';
+
+const FULL = { resource: 'disk', part: '/data' };
+
+const judged = (members, before = null) => {
+  const nodes = Object.entries(members).map(([node, { state }]) => ({
+    node,
+    state,
+    labels: {},
+    readError: null,
+  }));
+  return plainGroup('db', 'heartbeats', nodes, before, 1000, {
+    liveness: (node) => ({ withheld: false, ...members[node] }),
+  });
+};
+const toldOf = (status): string =>
+  [status.why, nextStepFor(causesIn(status)[0], status)]
+    .map((text) => text && renderText(text, 'en'))
+    .join(' ');
+
+test('a member that works at its limit leaves its cluster healthy, and explains no other member’s failure', () => {
+  const full = { state: 'up', reachedLimit: FULL };
+  assert.equal(judged({ a: full, b: { state: 'up' } }).level, 'healthy');
+  assert.doesNotMatch(toldOf(judged({ a: full, b: { state: 'down' } })), /disk/);
+});
+
+test('the limit is the cause when the member fails, and stays that while it is down', () => {
+  const failed = judged({ a: { state: 'down', reachedLimit: FULL }, b: { state: 'up' } });
+  const told = 'a has run out of disk space (/data). Next: free up disk space on a, or enlarge the disk.';
+  assert.equal(toldOf(failed), told);
+  const later = judged({ a: { state: 'down' }, b: { state: 'up' } }, failed);
+  assert.equal(toldOf(later), told);
+  assert.equal(judged({ a: { state: 'up' }, b: { state: 'up' } }, later).level, 'healthy');
+});
+
+test('the next step is about what holds the resource', () => {
+  const reachedLimit = { ...FULL, holder: { kind: 'free-pages', name: '' } };
+  assert.match(
+    toldOf(judged({ a: { state: 'down', reachedLimit }, b: { state: 'up' } })),
+    /etcdctl defrag for a/,
+  );
+});

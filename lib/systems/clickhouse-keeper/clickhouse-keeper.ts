@@ -34,6 +34,16 @@ const state: Rules = {
   lastIndex: numberOf('last_log_idx'),
   outstanding: { ...numberOf('zk_outstanding_requests'), scale: 1 },
   quorate_clickhouse_keeper_outstanding_requests: { field: 'outstanding' },
+  version: { text: String.raw`^zk_version\tv?([\d.]+)` },
+  limits: {
+    resources: [
+      {
+        resource: 'file-descriptors',
+        used: numberOf('zk_open_file_descriptor_count'),
+        allowed: numberOf('zk_max_file_descriptor_count'),
+      },
+    ],
+  },
 };
 
 /** ClickHouse Keeper, by `lgif` and commands that it has in common with ZooKeeper. */

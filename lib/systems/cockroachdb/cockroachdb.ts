@@ -34,6 +34,22 @@ const vars: Rules<'nodeId'> = {
   quorate_cockroachdb_certificate_expiry_timestamp_seconds: {
     metric: 'security_certificate_expiration_node',
   },
+  version: { metric: 'build_timestamp', label: 'tag' },
+  limits: {
+    resources: [
+      {
+        resource: 'disk',
+        free: { field: 'quorate_cockroachdb_available_bytes' },
+        allowed: { field: 'quorate_cockroachdb_capacity_bytes' },
+      },
+      {
+        resource: 'file-descriptors',
+        used: { metric: 'sys_fd_open' },
+        allowed: { metric: 'sys_fd_softlimit' },
+      },
+      { resource: 'certificate', expiresAt: { metric: 'security_certificate_expiration_node', scale: 1000 } },
+    ],
+  },
 };
 
 /** CockroachDB, by the parts of its HTTP API that need no login. Every range has a leader of its own. */

@@ -1,36 +1,14 @@
+import { limitRule } from '../limit-rule.ts';
 import { tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
 
 export const rules = [
-  tested(
-    {
-      name: 'CockroachDBStoreDiskLow',
-      expr: 'quorate_cockroachdb_available_bytes / quorate_cockroachdb_capacity_bytes < 0.15',
-      forMs: 5 * MINUTES,
-      severity: 'warning',
-      summary: 'The disks of {{ $labels.node }} are nearly full.',
-      description:
-        'Only {{ humanizePercentage $value }} is free. A node with a full disk stops. Add nodes or disks, or delete data; its space is free after the time in `gc.ttlseconds`.',
-    },
-    {
-      series: {
-        'quorate_cockroachdb_available_bytes{cluster="bank", node="c-1"}': '10x40',
-        'quorate_cockroachdb_capacity_bytes{cluster="bank", node="c-1"}': '100x40',
-        'quorate_cockroachdb_available_bytes{cluster="bank", node="c-2"}': '60x40',
-        'quorate_cockroachdb_capacity_bytes{cluster="bank", node="c-2"}': '100x40',
-        'quorate_cockroachdb_available_bytes{cluster="bank", node="starting"}': '0x40',
-        'quorate_cockroachdb_capacity_bytes{cluster="bank", node="starting"}': '0x40',
-      },
-      quietAt: '4m',
-      firesAt: '6m',
-      labels: { cluster: 'bank', node: 'c-1' },
-      value: '10%',
-    },
-  ),
+  limitRule({ name: 'CockroachDBStoreDiskLow', limit: 'disk', freeShare: 0.15, forMs: 5 * MINUTES }),
   tested(
     {
       name: 'CockroachDBCertificateExpiresSoon',
+      limit: 'certificate',
       // Without certificates, it is 0.
       expr: '(quorate_cockroachdb_certificate_expiry_timestamp_seconds > 0) - time() < 30 * 86400',
       severity: 'warning',

@@ -3,14 +3,15 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { stats, STATS_PATH, watermarks, WATERMARKS_PATH } from './limits.ts';
 import { master, MASTER_PATH } from './master.ts';
-import { blocks, BLOCKS_PATH, settings, SETTINGS_PATH, shardLimit } from './refusals.ts';
+import { allowedShards, blocks, BLOCKS_PATH, settings, SETTINGS_PATH, shardLimit } from './refusals.ts';
 import { rules } from './rules.ts';
 import { shards, SHARDS_PATH } from './shards.ts';
 import { BLOCK_STATES, HELD_BACK_STATES } from './states.ts';
 
 /** The node's own id, which the cluster state doesn't tell. */
-const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' } };
+const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' }, version: { json: 'nodes[*].version' } };
 
 /**
  * The cluster state as this node knows it: the elected cluster manager, its term, and the nodes with a vote. Without a
@@ -81,7 +82,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
       okStatus: [200],
     },
     self: {
-      path: '/_nodes/_local/http?filter_path=nodes.*.name',
+      path: '/_nodes/_local/http?filter_path=nodes.*.name,nodes.*.version',
       parse: 'json',
       intervalMs: 5000,
       timeoutMs: 2000,
@@ -100,6 +101,9 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     master: { ...OF_EACH, path: MASTER_PATH },
     shards: { ...OF_THE_MASTER, path: SHARDS_PATH },
     settings: { ...OF_THE_MASTER, path: SETTINGS_PATH },
+    stats: { ...OF_EACH, path: STATS_PATH, intervalMs: 30_000 },
+    // The master answers it for each node.
+    watermarks: { ...OF_EACH, path: WATERMARKS_PATH, intervalMs: 300_000 },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
   commands: {
@@ -116,6 +120,8 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     master,
     shards,
     settings,
+    stats,
+    watermarks,
     health: {
       status: { json: 'status' },
       // A node that is cut off finds all shards missing.
@@ -124,6 +130,11 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
       states: { table: HELD_BACK_STATES },
       dataNodes: { json: 'number_of_data_nodes' },
       refusal: [{ field: 'masterStatus', map: { red: 'shard' }, mapDefault: null }, shardLimit],
+      limits: {
+        resources: [
+          { resource: 'shards', used: { field: 'openShards' }, allowed: { derive: allowedShards } },
+        ],
+      },
       quorate_elasticsearch_health_status: {
         json: 'status',
         map: { green: 0, yellow: 1, red: 2 },

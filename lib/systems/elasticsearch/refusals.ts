@@ -1,5 +1,5 @@
 import { findJson } from '#lib/consensus/readings/json.ts';
-import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
+import type { Rule, Rules, Scope } from '#lib/consensus/readings/rules.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 
 import { OWN_INDEX } from './own-index.ts';
@@ -47,13 +47,24 @@ export const settings: Rules<'shardsPerNode' | 'allocationAsSet' | 'allocation'>
 const NEW_INDEX_SHARDS = 2;
 
 /**
- * Whether the limit of shards leaves no room for a new index. Only the master is asked for the numbers, so those of a former
- * one are old. Nodes that the cluster still waits for count, or each restart in a well-filled cluster would be an outage.
+ * How many shards the cluster may have. Only the master is asked for the numbers, so those of a former one are old. Nodes that
+ * the cluster still waits for count, or each restart in a well-filled cluster would be an outage.
  */
+export const allowedShards = ({
+  role,
+  dataNodes,
+  shardsPerNode,
+  frozenNodes,
+  awayNodes,
+}: Scope['fields']): number | null =>
+  role !== 'leader' || [dataNodes, shardsPerNode, frozenNodes].some((each) => each == null)
+    ? null
+    : Number(shardsPerNode) * (Number(dataNodes) - Number(frozenNodes) + Number(awayNodes));
+
+/** Whether that leaves no room for a new index. */
 export const shardLimit: Rule<RefusalReason> = {
-  derive: ({ dataNodes }, { role, shardsPerNode, openShards, frozenNodes, awayNodes }) => {
-    if (role !== 'leader' || [dataNodes, shardsPerNode, openShards].some((each) => each == null)) return null;
-    const limit = Number(shardsPerNode) * (Number(dataNodes) - Number(frozenNodes) + Number(awayNodes));
-    return limit > 0 && Number(openShards) + NEW_INDEX_SHARDS > limit ? 'maxshards' : null;
+  derive: (fields) => {
+    const limit = allowedShards(fields) ?? 0;
+    return limit > 0 && Number(fields.openShards) + NEW_INDEX_SHARDS > limit ? 'maxshards' : null;
   },
 };

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Body, Rules } from '#lib/consensus/readings/rules.ts';
 import type { GroupSeen } from '#lib/model/clusters/reading.ts';
 
+import { OWN_INDEX } from './own-index.ts';
 import { SHARD_STATES } from './states.ts';
 import { unassignedIn } from './unassigned.ts';
 import type { Shard } from './unassigned.ts';
@@ -125,6 +126,17 @@ const limitedIn = ({ nodes, blocks, routing_table: { indices } }: State) => {
   };
 };
 
+/** Hidden indices are the system's own, unless they belong to a data stream. A single node is a risk in itself. */
+const hasSingleCopy = ({ nodes, blocks, routing_table: { indices } }: State): boolean =>
+  Object.keys(nodes).length > 1 &&
+  Object.entries(indices).some(
+    ([index, { shards }]) =>
+      !/^\.(?!ds-)/.test(index) &&
+      index !== OWN_INDEX &&
+      !Object.hasOwn(blocks.indices, index) &&
+      Object.values(shards).some(({ length }) => length === 1),
+  );
+
 const summarize = (state: State) => {
   const all = shardsIn(state);
   return {
@@ -132,6 +144,7 @@ const summarize = (state: State) => {
     ...unassignedIn(all),
     indexCount: Object.keys(state.routing_table.indices).length,
     ...limitedIn(state),
+    risks: hasSingleCopy(state) ? ('single-copy' as const) : null,
   };
 };
 type Summary = ReturnType<typeof summarize>;
@@ -162,6 +175,7 @@ export const shards: Rules<ShardFields> = {
   openShards: part('openShards'),
   frozenNodes: part('frozenNodes'),
   awayNodes: part('awayNodes'),
+  risks: part('risks'),
   isGivenUp: part('isGivenUp'),
   heldBackBy: part('heldBackBy'),
   states: { table: SHARD_STATES },

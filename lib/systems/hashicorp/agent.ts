@@ -43,6 +43,8 @@ export const agentRules = (at: Paths): Rules<'lastContactMs' | 'httpPort' | 'htt
   votersCounted: { json: `${at.raft}.num_peers`, map: { 0: null }, scale: 1, plus: 1 },
   term: { json: `${at.raft}.term` },
   termText: { field: 'term' },
+  // Consul adds its commit after a colon.
+  version: { json: `${at.member}.Tags.build`, capture: '^([^:]+)' },
   commitIndex: { json: `${at.raft}.commit_index` },
   appliedIndex: { json: `${at.raft}.applied_index` },
   lastIndex: { json: `${at.raft}.last_log_index` },

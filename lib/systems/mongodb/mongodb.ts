@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { lag, usage } from './limits.ts';
 import { rules } from './rules.ts';
 import { lastErrorIn, LOCK_STATES, STATUS_STATES } from './states.ts';
 
@@ -156,12 +157,20 @@ export const mongodb: System = {
       needsLogin: true,
       optional: true,
     },
+    usage: { ...SELDOM, protocol: 'mongodb', request: 'usage', intervalMs: 30_000, optional: true },
   },
   clients: { writers: 'leader', roleWithoutWrites: 'arbiter', hasRead: true, write: 'own' },
   commands: { requests: 'db.currentOp()', replication: 'rs.status()', election: 'rs.status()' },
   isProbedAtClientPort: true,
   liveness: 'hello',
-  fields: { hello, config, hosts, status, lock: { states: { table: LOCK_STATES } } },
+  fields: {
+    hello,
+    config,
+    hosts,
+    status: { ...status, ...lag },
+    lock: { states: { table: LOCK_STATES } },
+    usage,
+  },
   termKind: 'term',
   leadership: 'remembered',
   electionTimeoutMs: 10_000,

@@ -1,6 +1,10 @@
+import { LIMIT_METRICS } from '#lib/model/risks/limit.ts';
+
 import { tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
+/** The exporter's. */
+const OPLOG = 'mongodb_mongod_replset_oplog';
 
 export const rules = [
   tested(
@@ -29,10 +33,11 @@ export const rules = [
     {
       name: 'MongoDBOplogWindowShort',
       // In a new replica set, the oplog is short, but keeps its oldest entry.
-      expr: 'mongodb_mongod_replset_oplog_head_timestamp - mongodb_mongod_replset_oplog_tail_timestamp < 6 * 3600 and mongodb_mongod_replset_oplog_tail_timestamp > mongodb_mongod_replset_oplog_tail_timestamp offset 1h',
+      expr: `(min by (cluster) (${LIMIT_METRICS.allowed}{resource="oplog"}) or (${OPLOG}_head_timestamp - ${OPLOG}_tail_timestamp and ${OPLOG}_tail_timestamp > ${OPLOG}_tail_timestamp offset 1h)) < 6 * 3600`,
       forMs: 10 * MINUTES,
       severity: 'warning',
-      summary: 'The oplog of {{ $labels.instance }} covers only {{ humanizeDuration $value }}.',
+      summary:
+        'The oplog of {{ or $labels.instance $labels.cluster }} covers only {{ humanizeDuration $value }}.',
       description:
         'A secondary that is down for longer must copy all data again. Enlarge the oplog: `replSetResizeOplog`.',
     },

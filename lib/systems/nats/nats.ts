@@ -9,7 +9,7 @@ import type { System } from '../system.ts';
 import { losses } from './losses.ts';
 import { rules } from './rules.ts';
 import { HEALTH_STATES, OFF, RAFT_STATES, VARZ_STATES } from './states.ts';
-import { memoryStreamsIn, SILENT_MS, streamsIn } from './streams.ts';
+import { hasSingleCopy, largestStreamsIn, memoryStreamsIn, SILENT_MS, streamsIn } from './streams.ts';
 import { unheardPeers } from './unheard.ts';
 
 /** A server with JetStream that accepts no other servers has no meta group, and leads itself. */
@@ -66,6 +66,28 @@ const varz: Rules<
   quorate_nats_slow_consumers_total: { json: 'slow_consumers' },
   quorate_nats_jetstream_storage_bytes: { json: 'jetstream.stats.storage' },
   quorate_nats_jetstream_storage_limit_bytes: { json: 'jetstream.config.max_storage' },
+  version: { json: 'version' },
+  limits: {
+    resources: [
+      {
+        resource: 'quota',
+        used: { json: 'jetstream.stats.storage' },
+        allowed: { json: 'jetstream.config.max_storage' },
+      },
+      {
+        resource: 'memory',
+        used: { json: 'jetstream.stats.memory' },
+        allowed: { json: 'jetstream.config.max_memory' },
+      },
+      { resource: 'connections', used: { field: 'connections' }, allowed: { field: 'maxConnections' } },
+      // Only other servers see this one.
+      {
+        resource: 'certificate',
+        part: { const: 'cluster.tls' },
+        expiresAt: { json: 'cluster.tls_cert_not_after', ms: 'time' },
+      },
+    ],
+  },
 };
 
 /**
@@ -224,7 +246,14 @@ export const nats: System = {
     varz,
     routez,
     jsz: { groups: { derive: (_fields, _before, body) => streamsIn(body) }, ...losses },
-    storage: { memoryGroups: { derive: (_fields, _before, body) => memoryStreamsIn(body) } },
+    storage: {
+      memoryGroups: { derive: (_fields, _before, body) => memoryStreamsIn(body) },
+      limits: { derive: (_fields, _before, body) => largestStreamsIn(body) },
+      risks: {
+        derive: ({ isAlone }, _before, body) =>
+          isAlone !== true && hasSingleCopy(body) ? 'single-copy' : null,
+      },
+    },
     healthz,
   },
   groups: 'stream',

@@ -1,3 +1,4 @@
+import { limitRule } from '../limit-rule.ts';
 import { tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
@@ -63,27 +64,5 @@ export const rules = [
       labels: { cluster: 'bus', node: 'n-1' },
     },
   ),
-  tested(
-    {
-      name: 'NatsJetStreamStorageHigh',
-      expr: 'quorate_nats_jetstream_storage_bytes / (quorate_nats_jetstream_storage_limit_bytes > 0) > 0.85',
-      forMs: 5 * MINUTES,
-      severity: 'warning',
-      summary: 'The JetStream storage of {{ $labels.node }} is nearly full.',
-      description:
-        'It uses {{ humanizePercentage $value }} of `max_file_store`. At 100 %, streams on it accept no messages. Limit the size or age of streams, or raise the limit.',
-    },
-    {
-      series: {
-        'quorate_nats_jetstream_storage_bytes{cluster="bus", node="n-1"}': '90x40',
-        'quorate_nats_jetstream_storage_limit_bytes{cluster="bus", node="n-1"}': '100x40',
-        'quorate_nats_jetstream_storage_bytes{cluster="bus", node="n-2"}': '50x40',
-        'quorate_nats_jetstream_storage_limit_bytes{cluster="bus", node="n-2"}': '100x40',
-      },
-      quietAt: '4m',
-      firesAt: '6m',
-      labels: { cluster: 'bus', node: 'n-1' },
-      value: '90%',
-    },
-  ),
+  limitRule({ name: 'NatsJetStreamStorageHigh', limit: 'quota', usedShare: 0.85, forMs: 5 * MINUTES }),
 ];

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import type { Body } from '#lib/consensus/readings/rules.ts';
 import type { GroupSeen } from '#lib/model/clusters/reading.ts';
+import type { LimitSeen } from '#lib/model/risks/limit.ts';
 
 /** Followers respond to the leader every second, and elect another after four to nine without it. */
 export const SILENT_MS = 4000;
@@ -18,6 +19,7 @@ const Replica = z.object({
 const Cluster = z.object({ leader: z.string().optional(), replicas: z.array(Replica).default([]) });
 const time = z.string().transform(Date.parse);
 const State = z.object({
+  bytes: z.number().default(0),
   messages: z.number().default(0),
   first_seq: z.number().default(0),
   first_ts: time.default(0),
@@ -29,7 +31,7 @@ const Detail = z.object({
   created: time.nullable().default(null),
   cluster: Cluster.optional(),
   state: State.prefault({}),
-  config: z.object({ storage: z.string() }).optional(),
+  config: z.object({ storage: z.string(), num_replicas: z.number().optional() }).optional(),
 });
 const Jsz = z.object({
   account_details: z.array(z.object({ name: z.string(), stream_detail: z.array(Detail).default([]) })),
@@ -77,3 +79,21 @@ export const streamsIn = (body: Body): GroupSeen[] | null =>
 /** The response must include the configurations. */
 export const memoryStreamsIn = (body: Body): string[] | null =>
   streamsListedIn(body)?.flatMap(({ id, config }) => (config?.storage === 'memory' ? id : [])) ?? null;
+
+/** The largest stream on disk, and that in memory. The response must include the configurations. */
+export const largestStreamsIn = (body: Body): LimitSeen[] =>
+  [
+    ...Map.groupBy(streamsListedIn(body) ?? [], ({ config }) =>
+      config?.storage === 'memory' ? 'memory' : 'quota',
+    ),
+  ].map(([resource, streams]) => {
+    const { name, state } = streams.reduce((most, each) =>
+      each.state.bytes > most.state.bytes ? each : most,
+    );
+    return { resource, part: name, holder: 'stream', held: state.bytes };
+  });
+
+/** The response must include the configurations. */
+export const hasSingleCopy = (body: Body): boolean =>
+  streamsListedIn(body)?.some(({ config }) => config?.storage === 'file' && config.num_replicas === 1) ===
+  true;

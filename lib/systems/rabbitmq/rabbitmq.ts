@@ -60,6 +60,7 @@ const metrics: Rules<'flags' | 'queueCount' | 'connected'> = {
     { metric: 'erlang_mnesia_committed_transactions_total', map: { '~.*': false } },
     { metric: 'rabbitmq_raft_term', labels: { module: 'rabbit_khepri' }, map: { '~.*': true } },
   ],
+  version: { metric: 'rabbitmq_build_info', label: 'rabbitmq_version' },
   queueCount: { metric: 'rabbitmq_queues' },
   quorate_rabbitmq_queues_hidden: {
     derive: ({ queueCount, seesQueues }) => Number(seesQueues === false && Number(queueCount) > 0),

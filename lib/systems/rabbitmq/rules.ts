@@ -1,3 +1,4 @@
+import { limitRule } from '../limit-rule.ts';
 import { alarmRule, tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
@@ -31,29 +32,12 @@ export const rules = [
     description:
       'Choose the side that you trust, and restart all nodes of the other one. `cluster_partition_handling` can do this for you next time.',
   }),
-  tested(
-    {
-      name: 'RabbitmqFileDescriptorsNearLimit',
-      expr: 'quorate_rabbitmq_open_file_descriptors / quorate_rabbitmq_max_file_descriptors > 0.8',
-      forMs: 10 * MINUTES,
-      severity: 'warning',
-      summary: '{{ $labels.node }} is running out of file descriptors.',
-      description:
-        'It uses {{ humanizePercentage $value }} of them. Without any, it accepts no connections. Close unused ones, or raise its limit (`ulimit -n`).',
-    },
-    {
-      series: {
-        'quorate_rabbitmq_open_file_descriptors{cluster="work", node="mq-1"}': '900x60',
-        'quorate_rabbitmq_max_file_descriptors{cluster="work", node="mq-1"}': '1000x60',
-        'quorate_rabbitmq_open_file_descriptors{cluster="work", node="mq-2"}': '100x60',
-        'quorate_rabbitmq_max_file_descriptors{cluster="work", node="mq-2"}': '1000x60',
-      },
-      quietAt: '9m',
-      firesAt: '11m',
-      labels: { cluster: 'work', node: 'mq-1' },
-      value: '90%',
-    },
-  ),
+  limitRule({
+    name: 'RabbitmqFileDescriptorsNearLimit',
+    limit: 'file-descriptors',
+    usedShare: 0.8,
+    forMs: 10 * MINUTES,
+  }),
   tested(
     {
       name: 'RabbitmqQueuesHidden',

@@ -28,6 +28,9 @@ export const statusReader: MetricsReader = {
     const isLess = (a: string, b: string): boolean => Number(find(a)?.value) < Number(find(b)?.value);
     return {
       identity: find(NAMES.identity)?.labels ?? null,
+      usableDisk: Number(find(NAMES.freeDisk)?.value) - Number(find(NAMES.minFreeDisk)?.value),
+      memory: find(NAMES.memory)?.value ?? null,
+      maxMemory: find(NAMES.maxMemory)?.value ?? null,
       openFiles: find(NAMES.openFiles)?.value ?? null,
       maxFiles: find(NAMES.maxFiles)?.value ?? null,
       exhausted: [
@@ -57,6 +60,13 @@ export const status: Rules<'exhausted' | 'flagsSeen' | 'flaggedAt'> = {
   role: { field: 'memberId', map: { '~.*': 'peer' } },
   quorate_rabbitmq_open_file_descriptors: { json: 'openFiles' },
   quorate_rabbitmq_max_file_descriptors: { json: 'maxFiles' },
+  limits: {
+    resources: [
+      { resource: 'disk', free: { json: 'usableDisk' } },
+      { resource: 'memory', used: { json: 'memory' }, allowed: { json: 'maxMemory' } },
+      { resource: 'file-descriptors', used: { json: 'openFiles' }, allowed: { json: 'maxFiles' } },
+    ],
+  },
   exhausted: { strings: 'exhausted[*]' },
   flagsSeen: { derive: ({ flags }) => textsOf(flags).join() },
   flaggedAt: {

@@ -41,6 +41,7 @@ const health: Rules<'clusterId'> = {
   clusterId: { json: 'cluster_id' },
   groupId: { field: 'clusterId' },
   states: { table: HEALTH_STATES },
+  version: { json: 'version' },
   // A performance secondary serves clients, and keeps its tokens to itself.
   sources: { strings: 'replication_dr_mode', match: '^(secondary)$', as: 'disaster recovery' },
   isPrimaryCluster: {
@@ -62,6 +63,19 @@ const health: Rules<'clusterId'> = {
 const seal: Rules = {
   quorate_vault_sealed: { json: 'sealed', map: { true: 1, false: 0 } },
   states: { table: SEAL_STATES },
+};
+
+/** The policy `default` lets a token look itself up. One that never expires has no such time. */
+const token: Rules = {
+  limits: {
+    resources: [
+      {
+        resource: 'token',
+        expiresAt: { json: 'data.expire_time', ms: 'time' },
+        allowed: { json: 'data.creation_ttl' },
+      },
+    ],
+  },
 };
 
 const configuration: Rules = {
@@ -116,6 +130,18 @@ export const vault: System = {
       timeoutMs: 2000,
       okStatus: [200],
     },
+    token: {
+      path: '/v1/auth/token/lookup-self',
+      needsLogin: true,
+      ofLeader: true,
+      expects: ['token'],
+      parse: 'json',
+      // Each request is in the audit log.
+      intervalMs: 120_000,
+      timeoutMs: 2000,
+      okStatus: [200],
+      optional: true,
+    },
   },
   clients: { writers: 'any', hasRead: true, write: 'own', needsRole: true },
   commands: {
@@ -125,7 +151,7 @@ export const vault: System = {
   },
   isProbedAtClientPort: true,
   liveness: 'health',
-  fields: { leader, health, seal, configuration },
+  fields: { leader, health, seal, configuration, token },
   termKind: 'term',
   leadership: 'remembered',
   electionTimeoutMs: 5000,

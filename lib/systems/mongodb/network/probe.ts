@@ -5,12 +5,22 @@ import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { SessionKind } from '#lib/probes/session-probe.ts';
 
 import { connectMongo, MongoError } from './connection.ts';
+import type { MongoConnection } from './connection.ts';
 
-/** A command that only reads. Its reply is converted to JSON. */
-export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus' | 'currentOp';
+/** A command that only reads, or `usage` for two. The reply is converted to JSON. */
+export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus' | 'currentOp' | 'usage';
 
 /** Asks for no operation, and so needs no permission. The reply still says whether the server is locked. */
 const NO_OPERATIONS = { $ownOps: true, opid: -1 };
+
+/** These sections are most of a reply, and `oplog` is only sent if it is asked for. */
+const SECTIONS = { oplog: 1, metrics: 0, wiredTiger: 0, tcmalloc: 0, locks: 0 };
+
+const readUsage = async (run: MongoConnection['run']) => ({
+  server: await run({ serverStatus: 1, ...SECTIONS, maxTimeMS: 1000, $db: 'admin' }),
+  // Any database tells about the file system, and this one has few collections.
+  disk: await run({ dbStats: 1, maxTimeMS: 1000, $readPreference: { mode: 'nearest' }, $db: 'local' }),
+});
 
 const UNAUTHORIZED = 401;
 
@@ -40,7 +50,10 @@ export const createMongoProber = (target: WireTarget<MongoCommand>, options: Pro
           onSocket,
         );
         return {
-          read: () => run({ [command]: 1, ...(command === 'currentOp' && NO_OPERATIONS), $db: 'admin' }),
+          read: () =>
+            command === 'usage'
+              ? readUsage(run)
+              : run({ [command]: 1, ...(command === 'currentOp' && NO_OPERATIONS), $db: 'admin' }),
           onClose: (closed) => void socket.once('close', closed),
         };
       },

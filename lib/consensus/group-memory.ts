@@ -1,4 +1,5 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
+import { CLIENT_ENDPOINT, CLIENT_REPORT_MS } from '#lib/model/targets/client-check.ts';
 
 import { createLeaderChanges } from './history/leader-changes.ts';
 import type { LeaderChanges } from './history/leader-changes.ts';
@@ -59,5 +60,8 @@ export const createMemory = (
   ),
   consumers: createConsumerGroups(adapter === null ? 0 : fieldCurrentMs(adapter, 'consumerGroups')),
   elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
-  metrics: createMemberMetrics((endpoint) => currentMs(adapter?.endpoints[endpoint])),
+  // A report of the read check that fails doubles the pause before the next one.
+  metrics: createMemberMetrics((endpoint) =>
+    endpoint === CLIENT_ENDPOINT ? 4 * CLIENT_REPORT_MS : currentMs(adapter?.endpoints[endpoint]),
+  ),
 });

@@ -293,7 +293,12 @@ export const createGroup = (
         const result = resultOf(answer);
         if (spec.target.write === null) logins.takeCheck(spec, result);
         if (result !== null) gaps.takeCheck(spec, result, answer.monoAt);
-        const error = JSON.stringify({ ...result, durationMs: undefined });
+        if (result?.reported !== undefined) {
+          const when = { sentAt: answer.monoAt, observedAt: answer.monoAt };
+          const read = { error: null, isDenied: false, fields: { ...result.reported } };
+          metrics.take({ node: spec.node, endpoint: spec.endpoint, ...when, ...read });
+        }
+        const error = JSON.stringify({ ...result, durationMs: undefined, reported: undefined });
         novelty = noveltyOf(spec.key, { error, fields: {}, observedAt: answer.monoAt });
       }
       if (spec.reads === null || spec.target.kind === 'client') return false;

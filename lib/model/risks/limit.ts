@@ -26,6 +26,8 @@ const RESOURCE_TABLE = {
   shards: { unit: 'count', isOfCluster: true },
   /** The time that the log of a MongoDB primary covers. The member that lags most uses it. */
   oplog: { unit: 'seconds', isOfCluster: true },
+  /** Those of PostgreSQL, until they would wrap around. */
+  'transaction-ids': { unit: 'count', isOfCluster: true },
   certificate: { unit: 'expiry' },
   /** The one that Quorate shows. */
   'client-certificate': { unit: 'expiry' },
@@ -37,7 +39,16 @@ export const RESOURCES: Readonly<Record<ResourceId, Resource>> = RESOURCE_TABLE;
 export const isResource = (name: string): name is ResourceId => Object.hasOwn(RESOURCES, name);
 
 /** What may hold a large part of a resource. The message `holder.ID` says so, and `next.holder.ID` what to do. */
-export const HOLDERS = ['free-pages'] as const;
+export const HOLDERS = [
+  'free-pages',
+  'old-revisions',
+  'inactive-slot',
+  'lagging-slot',
+  'failing-archive',
+  'old-transaction',
+  'topic',
+  'snapshots',
+] as const;
 export type HolderKind = (typeof HOLDERS)[number];
 export const isHolder = (name: string): name is HolderKind => HOLDERS.some((each) => each === name);
 

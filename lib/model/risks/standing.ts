@@ -2,7 +2,7 @@
  * Settings that make the next failure worse, which members report in their field `risks`. The message `risk.ID` says what
  * could happen, and `next.risk.ID` what to do.
  */
-export const MEMBER_RISKS = ['no-persistence', 'single-copy'] as const;
+export const MEMBER_RISKS = ['no-persistence', 'single-copy', 'failing-archive', 'inactive-slot'] as const;
 export type MemberRisk = (typeof MEMBER_RISKS)[number];
 export const isMemberRisk = (name: string): name is MemberRisk => MEMBER_RISKS.some((each) => each === name);
 

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+import type { LimitSeen } from '../risks/limit.ts';
+import type { MemberRisk } from '../risks/standing.ts';
 import type { Ms } from '../time.ts';
 import type { Access } from './access.ts';
 import type { HostPort } from './host-port.ts';
@@ -13,6 +15,15 @@ export const CLIENT_CHECK = { intervalMs: 5000, calmMs: 10_000, timeoutMs: 3000 
 
 /** The intervals that users can choose for that check. */
 export const READ_INTERVAL = { minMs: CLIENT_CHECK.calmMs, maxMs: 86_400_000 } as const;
+
+/** How often that check also asks for limits, where no other request reaches the server. */
+export const CLIENT_REPORT_MS: Ms = 30_000;
+
+/** The fields of these names. */
+export interface ClientReport {
+  readonly limits: readonly LimitSeen[];
+  readonly risks?: readonly MemberRisk[];
+}
 
 /** The optional write check of a cluster. */
 export interface WriteCheck {
@@ -50,5 +61,7 @@ export const ClientResultSchema = z.object({
   isWritable: z.boolean().optional(),
   /** Of the successful request, without connecting and logging in. Absent: as long as the whole check. */
   durationMs: z.number().optional(),
+  /** Absent: it wasn't asked for this time, or didn't tell. */
+  reported: z.custom<ClientReport>().optional(),
 });
 export type ClientResult = Readonly<z.infer<typeof ClientResultSchema>>;

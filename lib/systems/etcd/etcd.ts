@@ -6,6 +6,7 @@ import type { Histogram } from '#lib/model/clusters/reading.ts';
 import { gauge, perSecond, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { DB_SIZE, limits, QUOTA } from './limits.ts';
 import { rules } from './rules.ts';
 import { METRICS_STATES, STATUS_STATES } from './states.ts';
 
@@ -29,6 +30,7 @@ const status: Rules = {
   termText: { field: 'term' },
   commitIndex: { json: 'raftIndex' },
   appliedIndex: { json: 'raftAppliedIndex' },
+  version: { json: 'version' },
   revision: { json: 'header.revision' },
   alarms: { strings: 'errors[*]', match: 'alarm:(\\w+)' },
   refusal: [
@@ -80,21 +82,10 @@ export const metrics: Rules = {
   },
 };
 
-const DB_SIZE = { metric: 'etcd_mvcc_db_total_size_in_bytes' };
-const QUOTA = { metric: 'etcd_server_quota_backend_bytes' };
-
 /** What the alerting rules and the charts need besides. */
 const measures: Rules = {
-  limits: {
-    resources: [
-      { resource: 'quota', used: DB_SIZE, allowed: QUOTA },
-      {
-        resource: 'file-descriptors',
-        used: { metric: 'process_open_fds' },
-        allowed: { metric: 'process_max_fds' },
-      },
-    ],
-  },
+  ...limits,
+  version: { metric: 'etcd_server_version', label: 'server_version' },
   quorate_etcd_db_size_bytes: DB_SIZE,
   quorate_etcd_db_quota_bytes: QUOTA,
   quorate_etcd_proposals_committed: { metric: 'etcd_server_proposals_committed_total' },

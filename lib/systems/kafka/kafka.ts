@@ -1,5 +1,6 @@
 import { listedAddressOf } from '#lib/consensus/readings/client-addresses.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import type { FieldValue, GroupSeen } from '#lib/model/clusters/reading.ts';
 
 import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
@@ -71,9 +72,19 @@ export const partitions: Rules = {
   },
 };
 
+/** With only one broker, there is no other place for a copy. */
+const hasSingleCopy = (list: FieldValue | undefined): boolean => {
+  const groups = Array.isArray(list) ? list.filter((each): each is GroupSeen => 'inSync' in each) : [];
+  return (
+    groups.some(({ replicas, isExempt }) => replicas === 1 && isExempt !== true) &&
+    groups.some(({ replicaIds }) => replicaIds !== groups[0]?.replicaIds)
+  );
+};
+
 const replicaSets: Rules = {
   replicaSets: { strings: 'replicaSets[*]', isLong: true },
   offlineLogs: { strings: 'offlineLogs[*]', isLong: true },
+  risks: { derive: ({ groups }) => (hasSingleCopy(groups) ? 'single-copy' : null) },
   // A controller returns nothing, not even an empty list.
   knowsGroups: { json: '[keys]', map: { '~.*': true }, default: false },
 };

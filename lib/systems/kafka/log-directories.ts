@@ -1,3 +1,5 @@
+import type { LimitSeen } from '#lib/model/risks/limit.ts';
+
 import type { Call, Library } from './partitions.ts';
 
 const STORAGE_ERROR = 56;
@@ -23,4 +25,51 @@ export const offlineLogsOf = async (
     );
   });
   return (await Promise.all(found)).flat();
+};
+
+type LogDirs = Awaited<ReturnType<Library['describeLogDirsV4']['api']['async']>>;
+
+/** The sizes of all partitions are a long response, which is only worth it for a disk that is this full. */
+const EXPLAINED_SHARE = 0.5;
+
+/** Asks for the sizes of all partitions. The library can only ask for a list of them. */
+const describeAll = (library: Library) =>
+  library.createAPI(
+    library.describeLogDirsV4.api.key,
+    4,
+    () =>
+      library.Writer.create()
+        .appendArray(null, () => undefined)
+        .appendTaggedFields(),
+    library.describeLogDirsV4.parseResponse,
+  );
+
+const largestTopicOf = ({ results }: LogDirs, logDir: string): LimitSeen[] =>
+  (results.find((each) => each.logDir === logDir)?.topics ?? [])
+    .map(({ name, partitions }) => ({
+      resource: 'disk' as const,
+      part: name,
+      holder: 'topic' as const,
+      held: partitions.reduce((sum, { partitionSize }) => sum + Number(partitionSize), 0),
+    }))
+    .sort((a, b) => b.held - a.held)
+    .slice(0, 1);
+
+/** The disks of a broker, and the largest topic on the fullest one. @throws if the broker doesn't tell */
+export const diskLimitsOf = async (library: Library, call: Call): Promise<LimitSeen[]> => {
+  const { errorCode, results } = await call(library.describeLogDirsV4.api, []);
+  if (errorCode !== 0) throw new Error(`DescribeLogDirs: error ${errorCode}`);
+  // A directory that has failed has the size -1.
+  const disks = results
+    .filter(({ totalBytes }) => totalBytes > 0n)
+    .map(({ logDir, totalBytes, usableBytes }) => ({
+      resource: 'disk' as const,
+      part: logDir,
+      free: Number(usableBytes),
+      allowed: Number(totalBytes),
+    }))
+    .sort((a, b) => a.free / a.allowed - b.free / b.allowed);
+  const [fullest] = disks;
+  if (fullest === undefined || 1 - fullest.free / fullest.allowed < EXPLAINED_SHARE) return disks;
+  return [...disks, ...largestTopicOf(await call(describeAll(library)), fullest.part)];
 };

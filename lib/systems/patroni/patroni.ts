@@ -23,7 +23,9 @@ const DEFAULT_SECONDS = 10;
  * which an isolated member keeps long after another one has taken over. While the new holder is being promoted, there is
  * no primary.
  */
-const leader: Rules<'positions' | 'receives' | 'streaming' | 'storeContact' | 'storeContactAt'> = {
+const leader: Rules<
+  'positions' | 'receives' | 'streaming' | 'storeContact' | 'storeContactAt' | 'release' | 'serverVersion'
+> = {
   memberId: { json: 'patroni.name' },
   groupId: { json: 'database_system_identifier' },
   nativeRole: { json: 'role' },
@@ -101,6 +103,15 @@ const leader: Rules<'positions' | 'receives' | 'streaming' | 'storeContact' | 's
         1000 * (Number(loopWait ?? DEFAULT_SECONDS) + Number(retryTimeout ?? DEFAULT_SECONDS)),
     },
   ],
+  release: { json: 'patroni.version' },
+  serverVersion: { json: 'server_version' },
+  // PostgreSQL 15.8 has the number 150008.
+  version: {
+    derive: ({ release, serverVersion: number }) =>
+      typeof release === 'string' && typeof number === 'number'
+        ? `${release} (PostgreSQL ${Math.floor(number / 10_000)}.${number % 10_000})`
+        : null,
+  },
   unseen: { const: 'store' },
   term: { json: 'timeline' },
   termText: { field: 'term' },

@@ -86,4 +86,9 @@ export const saving: Rules = {
     { json: '[-1][1]', map: { '~\\d.*': true }, mapDefault: null },
     { json: '[-1][0]', map: { save: false }, mapDefault: null },
   ],
+  // One that evicts any key is a cache.
+  risks: {
+    derive: ({ savesAtStop, evictionPolicy }) =>
+      savesAtStop === false && !String(evictionPolicy).startsWith('allkeys-') ? 'no-persistence' : null,
+  },
 };

@@ -9,10 +9,12 @@ import type { System } from '../system.ts';
 import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
 import type { ClusterNode } from './cluster-nodes.ts';
 import { connections } from './connections.ts';
+import { limits } from './limits.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { login, REJECTED } from './redis.ts';
 import { rules } from './rules.ts';
 import { CLUSTER_STATES } from './states.ts';
+import { VERSION, version } from './version.ts';
 import { SECTIONS, SETTING, setting, writes } from './writes.ts';
 
 const SLOTS = 16_384;
@@ -56,6 +58,7 @@ const status: Rules<'lines' | 'ownFlags'> = {
   ...writes,
   ...persistence,
   ...connections,
+  ...limits,
   ownFlags: { text: '^[0-9a-f]{40} \\S+ (myself\\S*)' },
   states: { table: CLUSTER_STATES },
   refusal: [
@@ -99,11 +102,12 @@ export const redisCluster: System = {
     },
     setting: { ...SETTING, login },
     saving: { ...SAVING, login },
+    version: { ...VERSION, login },
   },
   clients: { writers: 'each', hasRead: true, write: 'own' },
   isProbedAtClientPort: true,
   liveness: 'status',
-  fields: { status, setting, saving },
+  fields: { status, setting, saving, version },
   groups: 'shard',
   termKind: 'epoch',
   leadership: 'none',

@@ -4,9 +4,11 @@ import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { connections } from './connections.ts';
+import { limits } from './limits.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { rules } from './rules.ts';
 import { INFO_STATES, SENTINEL_STATES } from './states.ts';
+import { VERSION, version } from './version.ts';
 import { SECTIONS, SETTING, setting, writes } from './writes.ts';
 
 /** Replies that turn us away. */
@@ -46,6 +48,7 @@ const info: Rules<'group' | 'neverLinked'> = {
   ...writes,
   ...persistence,
   ...connections,
+  ...limits,
   states: { table: INFO_STATES },
   groups: { strings: '^master\\d+:name=([^,]+),' },
   group: [
@@ -169,6 +172,7 @@ export const redis: System = {
     },
     setting: { ...SETTING, login },
     saving: { ...SAVING, login },
+    version: { ...VERSION, login },
   },
   clients: {
     writers: 'leader',
@@ -178,7 +182,7 @@ export const redis: System = {
   },
   isProbedAtClientPort: true,
   liveness: 'info',
-  fields: { info, sentinel: appointment, setting, saving },
+  fields: { info, sentinel: appointment, setting, saving, version },
   termKind: 'epoch',
   logUnit: 'byte',
   indexPerTerm: true,

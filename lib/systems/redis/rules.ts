@@ -1,3 +1,4 @@
+import { limitRule } from '../limit-rule.ts';
 import { refusalRule, tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
@@ -67,30 +68,7 @@ export const rules = [
       value: '45s',
     },
   ),
-  tested(
-    {
-      name: 'RedisMemoryHigh',
-      // Without `maxmemory`, the limit is 0.
-      expr: 'redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.9',
-      forMs: 5 * MINUTES,
-      severity: 'warning',
-      summary: '{{ $labels.instance }} has nearly reached its memory limit.',
-      description:
-        'It uses {{ humanizePercentage $value }} of `maxmemory`. At 100 %, it deletes keys or rejects writes, as `maxmemory-policy` says. Delete data, or raise the limit.',
-    },
-    {
-      series: {
-        'redis_memory_used_bytes{job="redis", instance="r-1:9121"}': '95x40',
-        'redis_memory_max_bytes{job="redis", instance="r-1:9121"}': '100x40',
-        'redis_memory_used_bytes{job="redis", instance="r-2:9121"}': '95x40',
-        'redis_memory_max_bytes{job="redis", instance="r-2:9121"}': '0x40',
-      },
-      quietAt: '4m',
-      firesAt: '6m',
-      labels: { job: 'redis', instance: 'r-1:9121' },
-      value: '95%',
-    },
-  ),
+  limitRule({ name: 'RedisMemoryHigh', limit: 'memory', usedShare: 0.9, forMs: 5 * MINUTES }),
   tested(
     {
       name: 'RedisDataLost',

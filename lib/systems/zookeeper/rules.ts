@@ -1,3 +1,4 @@
+import { limitRule } from '../limit-rule.ts';
 import { tested } from '../tested-rule.ts';
 
 const MINUTES = 60_000;
@@ -48,25 +49,10 @@ export const rules = [
       value: '1',
     },
   ),
-  tested(
-    {
-      name: 'ZooKeeperFileDescriptors',
-      expr: 'quorate_zookeeper_open_file_descriptors / quorate_zookeeper_max_file_descriptors > 0.85',
-      forMs: 5 * MINUTES,
-      severity: 'warning',
-      summary: '{{ $labels.node }} is running out of file descriptors.',
-      description:
-        'It uses {{ humanizePercentage $value }} of them. Without any, it accepts no connections and can’t write. Close unused connections, or raise its limit (`ulimit -n`).',
-    },
-    {
-      series: {
-        'quorate_zookeeper_open_file_descriptors{cluster="locks", node="zk-1"}': '900x40',
-        'quorate_zookeeper_max_file_descriptors{cluster="locks", node="zk-1"}': '1000x40',
-      },
-      quietAt: '4m',
-      firesAt: '6m',
-      labels: { cluster: 'locks', node: 'zk-1' },
-      value: '90%',
-    },
-  ),
+  limitRule({
+    name: 'ZooKeeperFileDescriptors',
+    limit: 'file-descriptors',
+    usedShare: 0.85,
+    forMs: 5 * MINUTES,
+  }),
 ];

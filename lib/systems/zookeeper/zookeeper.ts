@@ -1,4 +1,5 @@
-import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
+import { findJson } from '#lib/consensus/readings/json.ts';
+import type { Body, Rule, Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 
@@ -30,6 +31,7 @@ const srvr: Rules = {
     mapDefault: 'unknown',
   },
   states: { table: SRVR_STATES },
+  version: { text: '^Zookeeper version: (\\d[\\d.]*)' },
   term: [
     { text: '^Zxid: 0x([0-9a-f]+)[0-9a-f]{8}$', hex: 'read' },
     { text: '^Zxid: (0x)', map: { '0x': '0' } },
@@ -72,6 +74,15 @@ const numbers: Rules = {
   votersCounted: { field: 'followerCount', plus: 1 },
   quorate_zookeeper_open_file_descriptors: numberOf('open_file_descriptor_count'),
   quorate_zookeeper_max_file_descriptors: numberOf('max_file_descriptor_count'),
+  limits: {
+    resources: [
+      {
+        resource: 'file-descriptors',
+        used: { field: 'quorate_zookeeper_open_file_descriptors' },
+        allowed: { field: 'quorate_zookeeper_max_file_descriptors' },
+      },
+    ],
+  },
 };
 
 const HOST = '(\\[.+?\\]|[^:]+):\\d+';
@@ -118,7 +129,19 @@ const membership: Rules<'guessed' | 'clientPorts' | 'securePorts'> = {
     },
   },
 };
+
+/** Both sizes are those of one folder, unless the logs have their own. Then the larger one fills its disk first. */
+const filesIn = (body: Body): number =>
+  body.kind === 'json'
+    ? Math.max(...['dataDirSize', 'dataLogSize'].map((key) => Number(findJson(body.value, key)[0] ?? 0)))
+    : 0;
+
 const quorum: Rules = {
+  limits: {
+    resources: [
+      { resource: 'disk', holder: 'snapshots', held: { derive: (_now, _before, body) => filesIn(body) } },
+    ],
+  },
   memberId: { json: 'serverId' },
   voterGroups: { strings: 'group[*]' },
   weighted: { strings: 'weight[keys]' },

@@ -7,11 +7,13 @@ import type { API } from '@platformatic/kafka';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import { reportIfDue } from '#lib/probes/client-report.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { listBrokers } from '../brokers.ts';
 import { WRITE_TOPIC } from '../kafka.ts';
+import { diskLimitsOf } from '../log-directories.ts';
 import type { Library } from '../partitions.ts';
 import { callOver, METADATA_API } from '../requests.ts';
 import { connectKafka, describeError, UNAUTHORIZED } from './connection.ts';
@@ -160,7 +162,12 @@ const write: ClientRequest = async (attempt) => {
   };
 };
 
-export const client: SystemClient = {
-  read: (attempt) => open(attempt).then(() => ({ did: 'connect' })),
-  write,
+/** Only this check has a connection to the broker of a node that is also a controller. */
+const read: ClientRequest = async (attempt) => {
+  const began = attempt.clock.mono();
+  const { library, call, isBroker } = await open(attempt);
+  const ask = async () => ({ limits: isBroker ? await diskLimitsOf(library, call) : [] });
+  return { did: 'connect', ...(await reportIfDue(attempt, began, ask)) };
 };
+
+export const client: SystemClient = { read, write };

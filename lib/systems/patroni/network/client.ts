@@ -4,7 +4,9 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, connect, failureOf, LoginRefused, refusedRead } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
+import { reportIfDue } from '#lib/probes/client-report.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
+import { LIMITS_QUERY, reportOf } from '#lib/systems/postgresql/limits.ts';
 import type { SystemClient } from '#lib/systems/service/clients.ts';
 
 import { translated } from './errors.ts';
@@ -16,14 +18,24 @@ const TAKES_NO_CLIENTS = ['53300', '57P03'];
 
 const READ = 'the read check';
 
-const readRecovery = (attempt: Attempt): Promise<Partial<ClientResult>> =>
-  withSession(attempt, async (session) => {
+const readRecovery = (attempt: Attempt): Promise<Partial<ClientResult>> => {
+  const connectingAt = attempt.clock.mono();
+  return withSession(attempt, async (session) => {
     const began = attempt.clock.mono();
     const { rows } = await session.query<{ standby: unknown }>(
       'SELECT pg_catalog.pg_is_in_recovery() AS standby',
     );
-    return { isWritable: rows[0]?.standby === false, durationMs: attempt.clock.mono() - began };
+    return {
+      isWritable: rows[0]?.standby === false,
+      durationMs: attempt.clock.mono() - began,
+      ...(await reportIfDue(attempt, connectingAt, async () => {
+        // There is a result for each statement.
+        const results = [await session.query<{ usage: unknown }>(LIMITS_QUERY)].flat();
+        return reportOf(results.at(-1)?.rows[0]?.usage);
+      })),
+    };
   });
+};
 
 /** A server that turns down our login still shows that it takes new clients. */
 const read: ClientRequest = async (attempt) => {

@@ -5,8 +5,10 @@ import { parseArgs } from 'node:util';
 import { messageOf } from '#lib/model/message-of.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { NODE_EXPORTER } from './conformance/approach.ts';
 import { FAULTS } from './conformance/faults.ts';
 import type { Fault } from './conformance/faults.ts';
+import { LIMIT_FAULT, runLimitTrial } from './conformance/limit-trial.ts';
 import type { Finding, Outcome } from './conformance/outcome.ts';
 import { readRecordings, writeRecordings } from './conformance/recording.ts';
 import type { Recording } from './conformance/recording.ts';
@@ -46,17 +48,19 @@ const refuse = (problem: string): never => {
   console.error(problem);
   process.exit(2);
 };
+const ALL = [...FAULTS, LIMIT_FAULT];
 const starts = values.fault ?? [''];
 if (positionals.some((name) => !SYSTEMS.includes(name))) refuse(`The systems are ${SYSTEMS.join(', ')}.`);
-if (starts.some((start) => FAULTS.every(({ name }) => !name.startsWith(start))))
-  refuse(`--fault takes ${FAULTS.map(({ name }) => name).join(', ')}.`);
+if (starts.some((start) => ALL.every(({ name }) => !name.startsWith(start))))
+  refuse(`--fault takes ${ALL.map(({ name }) => name).join(', ')}.`);
 if (values.save && !values.built) refuse('--save needs --built.');
 enterNamespace(true);
 if (!isInNamespace()) refuse('The suite creates network namespaces. Run it as root.');
 
 const print = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
-const cellOf = ({ alert, mistakes }: Finding): string =>
+const cellOf = ({ alert, warning, mistakes }: Finding): string =>
   [
+    ...(warning === undefined ? [] : [`${warning.name} ${warning.seconds} s before`]),
     alert === null ? 'no critical alert' : `${alert.name} after ${alert.seconds} s`,
     ...mistakes.map((mistake) => `WRONG: ${mistake}`),
   ].join('; ');
@@ -65,17 +69,26 @@ const cellOf = ({ alert, mistakes }: Finding): string =>
 const save = (
   file: string,
   run: Omit<Results, 'outcomes'>,
-  fault: Fault,
+  fault: Pick<Fault, 'name'>,
   outcome: Outcome,
   recording: Recording | null,
 ): void => {
   const stored = readResults().get(file);
   const isSame = stored?.tried === run.tried;
-  writeRecordings(file, {
-    ...(isSame && readRecordings(file)),
-    ...(recording !== null && { [fault.name]: recording }),
+  if (recording !== null || !isSame)
+    writeRecordings(file, {
+      ...(isSame && readRecordings(file)),
+      ...(recording !== null && { [fault.name]: recording }),
+    });
+  // Without a new recording, the grades still hold.
+  const grades = isSame &&
+    recording === null &&
+    stored.explanations !== undefined && { explanations: stored.explanations };
+  writeResults(file, {
+    ...run,
+    outcomes: { ...(isSame && stored.outcomes), [fault.name]: outcome },
+    ...grades,
   });
-  writeResults(file, { ...run, outcomes: { ...(isSame && stored.outcomes), [fault.name]: outcome } });
 };
 
 /** @returns whether all faults were staged, and Quorate was right with the write check */
@@ -84,7 +97,14 @@ const runSystem = async (file: string): Promise<boolean> => {
   const secrets = createSecrets();
   const system = secured(secrets);
   rmSync(secrets.folder, { recursive: true });
-  const missing = missingFor({ needs: { ...system.needs, [STRACE]: 'strace', [NFT]: 'nftables' } });
+  const missing = missingFor({
+    needs: {
+      ...system.needs,
+      [STRACE]: 'strace',
+      [NFT]: 'nftables',
+      [NODE_EXPORTER]: 'prometheus-node-exporter',
+    },
+  });
   if (missing.length > 0) {
     print([system.id, `skipped: needs ${missing.join(', ')}`]);
     return positionals.length === 0;
@@ -93,17 +113,15 @@ const runSystem = async (file: string): Promise<boolean> => {
   const tried = `${program} ${versionOf(system)}${variant === undefined ? '' : `, ${variant}`}`;
   let isRight = true;
   let cluster: Cluster | null = null;
-  for (const fault of FAULTS) {
-    const { name, appliesTo } = fault;
+  for (const fault of ALL) {
+    const { name } = fault;
     if (!starts.some((start) => name.startsWith(start))) continue;
-    if (appliesTo?.(system) === false) continue;
+    if ('inject' in fault && fault.appliesTo?.(system) === false) continue;
     try {
       cluster ??= await startCluster(secured, values.built);
-      const { outcome, recording, isHealthy } = await runTrial(
-        fault,
-        cluster,
-        values.save && fault.isUnrecorded !== true,
-      );
+      const { outcome, recording, isHealthy } = await ('inject' in fault
+        ? runTrial(fault, cluster, values.save && fault.isUnrecorded !== true)
+        : runLimitTrial(cluster));
       const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
       print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);
       if (values.save) save(file, { system: system.id, tried }, fault, outcome, recording);

@@ -31,12 +31,13 @@ const TRUTHS: Readonly<Record<string, readonly [cause: Claim, ...consequences: C
 /** Evidence takes some seconds to arrive, so a sentence counts once it has stood for this long. */
 export const STANDING_MS: Ms = 5000;
 
-const idOf = ({ code, params: { reason } }: Text): string =>
+export const idOf = ({ code, params: { reason } }: Text): string =>
   reason === undefined ? code : `${code}:${reason}`;
 
 type Shown = readonly { readonly at: Ms; readonly summary: Pick<Summary, 'cause' | 'next'> }[];
 
-const standingIn = (shown: Shown): string[] => {
+/** The messages that have stood for a while since 0. */
+export const standingIn = (shown: Shown): string[] => {
   const standing = new Set<string>();
   let since = new Map<string, Ms>();
   for (const { at, summary } of shown.filter((each) => each.at >= 0)) {

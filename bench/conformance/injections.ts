@@ -17,19 +17,22 @@ export type Repair = () => unknown;
 /** Breaks one member. */
 export type Injection = (member: Member, operator: Operator) => Promise<Repair>;
 
-const DISK_SIZE = 'size=1g';
+export const MIB = 2 ** 20;
+const DISK_BYTES = 1024 * MIB;
 const AGAIN_MS = 500;
-const MIB = 2 ** 20;
 
 /** Gives a member a file system of its own, which can be filled. @returns a function that unmounts it */
 export const mountDisk = ({ folder }: Member): (() => void) => {
   mkdirSync(folder);
-  execFileSync('mount', ['-t', 'tmpfs', '-o', `${DISK_SIZE},mode=755`, 'tmpfs', folder]);
+  execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES},mode=755`, 'tmpfs', folder]);
   return () => void execFileSync('umount', ['--lazy', folder]);
 };
 
+export const resizeDisk = ({ folder }: Member, bytes: number): void =>
+  void execFileSync('mount', ['-o', `remount,size=${Math.ceil(bytes)}`, folder]);
+
 /** Repeats work, whether it fails or not. @returns a function that ends it */
-const repeat = (work: (signal: AbortSignal) => Promise<unknown>): (() => Promise<void>) => {
+export const repeat = (work: (signal: AbortSignal) => Promise<unknown>): (() => Promise<void>) => {
   const ending = new AbortController();
   const ended = (async () => {
     while (!ending.signal.aborted) await Promise.allSettled([work(ending.signal), pause(AGAIN_MS)]);
@@ -46,17 +49,17 @@ export const delayDisk =
     delaySyncs(operator.hostOf(member).pids(), delayMs);
 
 /** The file system shrinks first, which saves memory. Like a runaway log, the ballast also takes space that is freed later. */
-export const fillDisk = async ({ folder }: Member): Promise<Repair> => {
-  const resize = (size: string): void => void execFileSync('mount', ['-o', `remount,${size}`, folder]);
+export const fillDisk = async (member: Member): Promise<Repair> => {
+  const { folder } = member;
   const { blocks, bfree, bsize } = statfsSync(folder);
-  resize(`size=${(blocks - bfree) * bsize + MIB}`);
+  resizeDisk(member, (blocks - bfree) * bsize + MIB);
   const stop = repeat(async () => {
     for (;;) await appendFile(`${folder}/ballast`, Buffer.alloc(MIB));
   });
   return async () => {
     await stop();
     rmSync(`${folder}/ballast`);
-    resize(DISK_SIZE);
+    resizeDisk(member, DISK_BYTES);
   };
 };
 

@@ -122,12 +122,18 @@ export type Mistake =
   | 'paged without need'
   | 'not healthy again in time'
   | 'no warning'
+  | 'no warning before the limit'
+  | 'didn’t say what holds the limit'
+  | 'didn’t name the limit'
+  | 'advised a restart'
   | 'allowed a stop that ended writes';
 
 /** How one Quorate did. */
 export interface Finding {
   /** The first critical one, after the outage began, or else the fault. */
   readonly alert: { readonly name: string; readonly seconds: number } | null;
+  /** The first alert about a limit, and how long before the failure it came. */
+  readonly warning?: { readonly name: string; readonly seconds: number };
   readonly mistakes: readonly Mistake[];
 }
 
@@ -161,7 +167,7 @@ const findingOf = (expected: Expectations, course: Course, watched: Watched): Fi
   const lastFailedAt = writes.find(({ to }) => to === outage?.to)?.from ?? 0;
   const firing = notices.filter(({ isFiring }) => isFiring);
   const { mayOnlyPage, mustWarn, healthyAfterMs = Infinity } = expected;
-  const mistakes: Record<Mistake, boolean> = {
+  const mistakes: Partial<Record<Mistake, boolean>> = {
     'no critical alert in time': outage !== undefined && (alert?.at ?? Infinity) > dueAt,
     'called it working during the outage': verdicts.some(
       (verdict) => verdict.at > dueAt && verdict.at < lastFailedAt && claimOf(verdict) === true,

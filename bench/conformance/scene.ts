@@ -16,6 +16,13 @@ import { noticesOf, notifyAtOnce } from './notices.ts';
 import { criticalAt, isHealthy } from './outcome.ts';
 import type { Stop, Watched } from './outcome.ts';
 
+/** What a fault adds to Quorate's configuration. */
+export interface MoreConfig {
+  /** Keys of the cluster. */
+  readonly keys?: object | undefined;
+  readonly scrapeConfigs?: readonly object[];
+}
+
 /** A running cluster to which its own client writes. */
 export interface Cluster {
   readonly secured: Secured;
@@ -23,7 +30,7 @@ export interface Cluster {
   /** The keys of `write_check`; undefined: the system has none. */
   readonly writeCheck: object | undefined;
   /** Makes one of its two Quorates monitor it under a new name, so that it knows nothing of earlier faults. */
-  readonly watch: (name: Watched['name']) => Promise<Watcher>;
+  readonly watch: (name: Watched['name'], more?: MoreConfig) => Promise<Watcher>;
   readonly stop: () => Promise<void>;
 }
 
@@ -54,16 +61,20 @@ const createQuorate = async (name: Watched['name'], operator: Operator, isBuilt:
   const notify = notifyAtOnce(receiver.url);
   let watches = 0;
   return {
-    watch: async (keys: object): Promise<Watcher> => {
+    watch: async ({ keys, scrapeConfigs = [] }: MoreConfig): Promise<Watcher> => {
       const cluster = `${operator.system.id}-${(watches += 1)}`;
-      const config = { ...configOf(operator, { ...keys, name: cluster }), notify };
+      const config = {
+        ...configOf(operator, { ...keys, name: cluster }),
+        scrape_configs: scrapeConfigs,
+        notify,
+      };
       const earlier = receiver.received.length;
       return {
         name,
         product: await monitor.reload(config),
         verdicts: monitor.verdicts,
         notices: () => noticesOf(receiver.received.slice(earlier), cluster),
-        stop: () => monitor.reload({ ...config, clusters: [] }),
+        stop: () => monitor.reload({ ...config, clusters: [], scrape_configs: [] }),
       };
     },
     stop: () => Promise.all([monitor.stop(), receiver.stop()]),
@@ -88,8 +99,11 @@ export const startCluster = async (secured: Secured, isBuilt: boolean): Promise<
   try {
     await operator.begin();
     const writeCheck = await system.writeCheck?.(operator.members);
-    const watch: Cluster['watch'] = (name) =>
-      quorates[name].watch(name === 'with' ? { write_check: writeCheck } : {});
+    const watch: Cluster['watch'] = (name, more) =>
+      quorates[name].watch({
+        ...more,
+        keys: { ...more?.keys, ...(name === 'with' && { write_check: writeCheck }) },
+      });
     return { secured, operator, writeCheck, watch, stop };
   } catch (cause) {
     await stop();

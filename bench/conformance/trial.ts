@@ -9,7 +9,7 @@ import type { Member } from '../real/system.ts';
 
 import type { Fault } from './faults.ts';
 import { ALERT_MS, firstCritical, gapsIn, outcomeOf } from './outcome.ts';
-import type { Outcome } from './outcome.ts';
+import type { Expectations, Outcome } from './outcome.ts';
 import { startRecorder } from './recorder.ts';
 import type { Recording } from './recording.ts';
 import { becomesHealthy, configOf, say } from './scene.ts';
@@ -28,9 +28,9 @@ export interface Trial {
 const FAULT_MS: Ms = 25_000;
 /** How long Quorate may take without the write check, or for a warning. */
 const LONGEST_MS: Ms = 45_000;
-const HEALTHY_MS: Ms = 75_000;
+export const HEALTHY_MS: Ms = 75_000;
 
-const victimsOf = ({ on }: Fault, members: readonly Member[]): readonly Member[] =>
+export const victimsOf = ({ on }: Pick<Fault, 'on'>, members: readonly Member[]): readonly Member[] =>
   ({
     leader: members.slice(0, 1),
     follower: members.slice(1, 2),
@@ -40,7 +40,12 @@ const victimsOf = ({ on }: Fault, members: readonly Member[]): readonly Member[]
   })[on];
 
 /** Keeps a fault up until it is clear whether it causes an outage, and whether that is reported. */
-const hold = async (fault: Fault, from: Ms, lateMs: Ms, { operator, watchers }: Scene): Promise<void> => {
+export const hold = async (
+  fault: Expectations,
+  from: Ms,
+  lateMs: Ms,
+  { operator, watchers }: Scene,
+): Promise<void> => {
   await pause(FAULT_MS + lateMs);
   const isClear = (): boolean => {
     const now = Date.now();

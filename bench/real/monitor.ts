@@ -62,6 +62,7 @@ export class Monitor {
           level: verdict.level,
           sentence: verdict.sentence.text,
           why: [...verdict.summary.cause, verdict.summary.next].flatMap((each) => each?.text ?? []).join(' '),
+          summary: verdict.summary,
           findings: verdict.findings ?? [],
           margin: quorum?.margin.pessimistic ?? null,
         });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 
 import { redisCommand, REDIS } from '../harness/redis.ts';
@@ -11,6 +12,7 @@ import type { Member } from './system.ts';
 
 const CLI = REDIS.replace(/server$/, 'cli');
 export const ADMIN_PASSWORD = 'admin';
+const MAX_MEMORY = 32 * 2 ** 20;
 
 /** Runs the system's own client as the administrator. @returns its output */
 export const cli = (
@@ -76,10 +78,27 @@ export const serving = (
   secrets: Secrets,
   port: number,
   rights: string,
-): Pick<SecuredSystem, 'clientPort' | 'replicationPort' | 'leads' | 'writeCheck'> => ({
+): Pick<SecuredSystem, 'clientPort' | 'replicationPort' | 'leads' | 'writeCheck' | 'limit'> => ({
   clientPort: port,
   replicationPort: port,
   leads: async ({ address }) => (await cli(secrets, `-h ${address} -p ${port} ROLE`)).startsWith('master'),
+  limit: {
+    resource: 'memory',
+    on: 'leader',
+    isReported: true,
+    prepare: async (all) => {
+      for (const { address } of all)
+        await command(secrets, address, port, `CONFIG SET maxmemory ${MAX_MEMORY}`);
+    },
+    usage: async ({ address }) => {
+      const info = await cli(secrets, `-h ${address} -p ${port} INFO memory`);
+      const valueOf = (name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
+      return { used: valueOf('used_memory') - valueOf('mem_not_counted_for_evict'), allowed: MAX_MEMORY };
+    },
+    // In a cluster, the first master has the slot of `b`.
+    grow: ([master], bytes) =>
+      cli(secrets, `-c -h ${master?.address} -p ${port} SETRANGE {b}${randomUUID()} ${bytes} x`),
+  },
   writeCheck: async (all) => {
     const lines = [
       `ACL SETUSER ${WRITER.username} on >${WRITER.password} ~quorate:write-check* ${rights}`,

@@ -1,8 +1,29 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
+import type { HolderKind } from '#lib/model/risks/limit.ts';
+
 import type { Secrets } from './secrets.ts';
 import type { Member, RealSystem } from './system.ts';
+
+/** A limit that the conformance suite approaches. */
+export interface Approach {
+  readonly resource: 'disk' | 'quota' | 'memory';
+  /** Absent: all members. */
+  readonly on?: 'leader' | 'follower';
+  /** The members report it themselves. Absent: each gets a node exporter. */
+  readonly isReported?: true;
+  /** More keys of the cluster in Quorate's configuration. */
+  readonly keys?: object;
+  /** What Quorate must say holds it. */
+  readonly holders?: readonly HolderKind[];
+  /** @param restart restarts all members */
+  readonly prepare?: (all: readonly Member[], restart: () => Promise<void>) => Promise<unknown>;
+  /** In bytes. Absent: that of the member's disk. */
+  readonly usage?: (member: Member) => Promise<{ readonly used: number; readonly allowed: number }>;
+  /** Uses about this many bytes more at each of these members, by writes of a client. Absent: a file on each disk grows. */
+  readonly grow?: (at: readonly Member[], bytes: number) => Promise<unknown>;
+}
 
 /** A real system with TLS and logins, its own client, and what operators do to it. Calls that fail are repeated. */
 export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'version' | 'programs' | 'join'> {
@@ -32,6 +53,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly replicationPort: number;
   /** How much later than other faults the write check may notice a full disk, by design. Absent: no later. */
   readonly fullDiskLateMs?: number;
+  /** Absent: a file fills the disks of all members. */
+  readonly limit?: Approach;
   /** Asks a member whether it leads. Absent: all members are equal. */
   readonly leads?: (member: Member) => Promise<boolean>;
   /** Gives the write check the least rights in the running cluster. @returns the keys of `write_check` */
@@ -66,6 +89,8 @@ export const run = async ([program = '', ...args]: readonly string[], timeoutMs 
 export const WRITE_MS = 4000;
 /** What a client writes: more than a block, so that it needs new space on a disk. */
 export const VALUE = 'x'.repeat(8192);
+/** Linux takes 128 KiB. */
+export const LONGEST_ARGUMENT = 120_000;
 /** The most connections that a member is configured to take from the clients' host. */
 export const MAX_CONNECTIONS = 50;
 /** The login of the write check. */

@@ -1,3 +1,4 @@
+import type { Summary } from '#lib/events/projection.ts';
 import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -18,6 +19,8 @@ export interface Verdict {
   readonly level: string;
   readonly sentence: string;
   readonly why: string;
+  /** The messages of `why`. */
+  readonly summary?: Pick<Summary, 'cause' | 'next'>;
   readonly findings: readonly Pick<StoredFinding, 'kind' | 'effect' | 'subjects'>[];
   /** How many more members may fail at least; null: it doesn't say. */
   readonly margin: number | null;

@@ -1,5 +1,6 @@
 import { STANDING_MS } from '#bench/conformance/explanation.ts';
 import { FAULTS } from '#bench/conformance/faults.ts';
+import { LIMIT_FAULT } from '#bench/conformance/limit-trial.ts';
 import type { Finding, Outcome } from '#bench/conformance/outcome.ts';
 import { readResults } from '#bench/conformance/results.ts';
 import type { Results } from '#bench/conformance/results.ts';
@@ -63,16 +64,21 @@ export const systemsPage = (): string =>
     'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](../heartbeats.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
   ]);
 
-const cellOf = ({ alert, mistakes }: Finding): string =>
+const cellOf = ({ alert, warning, mistakes }: Finding): string =>
   [
-    alert === null ? 'no page' : `${code(alert.name)} after ${alert.seconds} s`,
+    warning === undefined
+      ? alert === null
+        ? 'no page'
+        : `${code(alert.name)} after ${alert.seconds} s`
+      : `${code(warning.name)} ${warning.seconds} s before`,
     ...mistakes.map((each) => `**${each}**`),
   ].join('; ');
 
+const ALL_FAULTS = [...FAULTS, LIMIT_FAULT];
 const GRADES = { right: 'right', unknown: 'not known', wrong: '**wrong**', none: '' };
 
 const rowsOf = ({ outcomes, explanations }: Results): string[][] =>
-  FAULTS.flatMap(({ name }) => {
+  ALL_FAULTS.flatMap(({ name }) => {
     const outcome = outcomes[name];
     if (outcome === undefined) return [];
     const { isOutage, gapSeconds } = outcome;
@@ -95,7 +101,7 @@ export const conformancePage = (): string =>
     `The column **Cause** grades the explanation with the write check, on a replay of what the members responded. It is _right_ if Quorate names what was done to the cluster, and _not known_ if it only says what it saw, such as that a member has stopped or hangs. It is _wrong_ if a false cause or a misleading next step stands for ${STANDING_MS / 1000} s. The column is empty if there was no lasting explanation, or no recording.`,
     table(
       ['Fault', 'What happens'],
-      FAULTS.map(({ name, meaning }) => [code(name), meaning]),
+      ALL_FAULTS.map(({ name, meaning }) => [code(name), meaning]),
     ),
     'Each result is from one run, with all programs on one machine with two cores. Most runs shared that machine with those of one or two other systems, which makes alerts somewhat later. To repeat one, see [Contributing](../../CONTRIBUTING.md#the-conformance-suite).',
     ...BY_NAME.flatMap(({ id }) => resultsOf(id)).flatMap((results) => [

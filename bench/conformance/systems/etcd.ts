@@ -1,7 +1,14 @@
 import { rm } from 'node:fs/promises';
 
 import { etcdOn, etcdIdentity, etcdCommand } from '../../harness/etcd-command.ts';
-import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '../../real/secured-system.ts';
+import {
+  LONGEST_ARGUMENT,
+  MAX_CONNECTIONS,
+  run,
+  VALUE,
+  WRITE_MS,
+  WRITER,
+} from '../../real/secured-system.ts';
 import type { Secured } from '../../real/secured-system.ts';
 import type { Member } from '../../real/system.ts';
 
@@ -9,11 +16,13 @@ const ETCD = process.env.ETCD ?? '/usr/bin/etcd';
 const ETCDCTL = '/usr/bin/etcdctl';
 /** etcd accepts as many clients as it may open files beyond these. */
 const RESERVED_FILES = 150;
+const SMALL_QUOTA = 16 * 2 ** 20;
 const client = ({ address }: Member): string => `https://${address}:2379`;
 const peer = (member: Member): string => etcdOn(member).peer;
 
 export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
   let isFormed = false;
+  let quota = 0; // the default
   const etcdctl = (at: readonly Member[], line: string, timeoutMs?: number): Promise<string> =>
     run(
       [
@@ -38,6 +47,7 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
         `--initial-cluster-state=${isFormed ? 'existing' : 'new'}`,
         `--cert-file=${cert}`,
         `--key-file=${key}`,
+        `--quota-backend-bytes=${quota}`,
         '--bcrypt-cost=4', // the client logs in for every write
       ],
     ],
@@ -71,6 +81,18 @@ export const secured: Secured = ({ folder, ca, cert, key, passwordFile }) => {
     reloadCertificate: async () => undefined, // it reads the file for every connection
     clientPort: 2379,
     replicationPort: 2380,
+    limit: {
+      resource: 'quota',
+      isReported: true,
+      holders: ['old-revisions'],
+      prepare: (_all, restart) => ((quota = SMALL_QUOTA), restart()),
+      usage: async (member) => ({
+        used: Number(/"dbSize":(\d+)/.exec(await etcdctl([member], 'endpoint status -w json'))?.[1]),
+        allowed: quota,
+      }),
+      grow: (at, bytes) =>
+        etcdctl(at.slice(0, 1), `put history ${'x'.repeat(Math.min(bytes, LONGEST_ARGUMENT))}`),
+    },
     leads: async (member) => (await etcdctl([member], 'endpoint status')).includes(', true, false,'),
     writeCheck: async (all) => {
       for (const line of [

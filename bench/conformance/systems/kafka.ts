@@ -98,6 +98,14 @@ export const secured: Secured = (secrets) => {
     setPassword: (password, all) => ask('password', all, password),
     clientPort: 9092,
     replicationPort: 9092,
+    limit: {
+      resource: 'disk',
+      on: 'follower',
+      isReported: true,
+      holders: ['topic'],
+      // The client writes to three partitions.
+      grow: (at, bytes) => ask('write', at, String(WRITE_MS), 'x'.repeat(Math.ceil(bytes / 3))),
+    },
     // The active controller. Each broker leads one of the client's partitions.
     leads: async (member) =>
       (await readFile(`${member.folder}/data/__cluster_metadata-0/quorum-state`, 'utf8')).includes(

@@ -27,6 +27,7 @@ let clusters = 0;
 export const secured: Secured = ({ folder, ca, cert, key }) => {
   const clientCert = `${folder}/client.pem`;
   let store: string | undefined;
+  let archive = {};
   /** A member that founds its own cluster shares the store, and would rejoin under the same name. */
   const scope = `db${(clusters += 1)}`;
   const primaryOf = (at: readonly Member[]): string =>
@@ -51,10 +52,11 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
       store ??= startStore(member, folder);
       if (!existsSync(clientCert)) await copyFile(cert, clientCert);
       const files = await install(member);
-      const { restapi, postgresql, ...plain } = settingsOf(member, [store]);
+      const { restapi, postgresql, bootstrap, ...plain } = settingsOf(member, [store]);
       const settings = {
         ...plain,
         scope,
+        bootstrap: { ...bootstrap, dcs: { ...bootstrap.dcs, ignore_slots: [{ name: 'reports' }] } },
         restapi: { ...restapi, ...files, cafile: ca, verify_client: 'required' },
         ctl: { ...files, cacert: ca },
         postgresql: {
@@ -63,6 +65,7 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
           pg_hba: ['hostssl all,replication all all scram-sha-256'],
           parameters: {
             ...postgresql.parameters,
+            ...archive,
             ssl: 'on',
             ssl_cert_file: files.certfile,
             ssl_key_file: files.keyfile,
@@ -90,6 +93,24 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
     clientPort: 5432,
     replicationPort: 5432,
     fullDiskLateMs: 60_000,
+    limit: {
+      resource: 'disk',
+      on: 'leader',
+      keys: { postgresql: { basic_auth: WRITER, tls_config: { ca_file: ca } } },
+      holders: ['inactive-slot', 'failing-archive'],
+      prepare: async (_all, restart) => {
+        archive = { archive_mode: 'on', archive_command: '/bin/false' };
+        await restart();
+      },
+      // Patroni keeps a slot that its settings ignore. A message takes only WAL.
+      grow: (at, bytes) =>
+        psql(
+          at,
+          `SELECT pg_create_physical_replication_slot('reports', true)
+WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'reports');
+SELECT pg_logical_emit_message(true, 'ballast', repeat('x', ${bytes}))`,
+        ),
+    },
     leads: (member) =>
       psql([member], 'SELECT').then(
         () => true,

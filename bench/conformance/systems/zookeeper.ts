@@ -55,6 +55,11 @@ export const secured: Secured = (secrets) => {
     write,
     clientPort: 2281,
     replicationPort: 2888,
+    limit: {
+      resource: 'disk',
+      holders: ['snapshots'],
+      grow: (at, bytes) => ask('write', at.slice(0, 1), 'x'.repeat(bytes)),
+    },
     leads: async ({ address }) => {
       const socket = connect({ host: address, port: 2181, signal: AbortSignal.timeout(WRITE_MS) });
       socket.write('srvr');

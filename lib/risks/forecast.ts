@@ -70,7 +70,7 @@ const fallsIn = (buckets: readonly Bucket[], least: number): { peak: number; tro
 /** How often about as much as a trend has gained was reclaimed before. A cycle that comes near the limit is no routine. */
 const timesReclaimed = (
   history: History,
-  { from, to, level, slope, swing }: Trend,
+  { from, to, level, slope, spread }: Trend,
   allowed: number,
 ): number => {
   const rise = slope * (to - from);
@@ -80,7 +80,7 @@ const timesReclaimed = (
     (stepMs) =>
       fallsIn(
         history.buckets(stepMs).filter(({ at }) => at < from + stepMs),
-        0.75 * rise + swing,
+        0.75 * rise + spread,
       ).filter(({ peak, trough }) => peak < near && level - rise + (peak - trough) < near).length,
   );
   return Math.max(...counts);
@@ -110,7 +110,7 @@ export const createForecaster = (history: History, { followsLoad }: Pick<Resourc
   /** @returns null if it doesn't grow, or only as it has done before each time that it was reclaimed */
   return ({ free, allowed }: Usage, now: Ms): Forecast | null => {
     const holds = (trend: Trend): boolean =>
-      levelAt(trend, now) + free <= trend.swing + 4 * trend.deviation + MAX_LAG * free &&
+      levelAt(trend, now) + free <= trend.spread + MAX_LAG * free &&
       free <= MAX_REACH * trend.slope * (trend.to - trend.from);
     const trends = STEPS_MS.flatMap((stepMs) => trendAt(stepMs, free, now) ?? []).filter(holds);
     const forecasts = joined(trends).flatMap((trend): Forecast[] => {

@@ -33,6 +33,8 @@ const UNAMES = parsePromql('node_uname_info');
 const HELD = parsePromql(LIMIT_METRICS.held);
 /** Less than this share of what is used explains nothing. */
 const MIN_HELD_SHARE = 0.2;
+/** What is much larger must be on another disk. */
+const MAX_HELD_SHARE = 1.5;
 /** The histories that are read in one turn after a start. Those of limits that may have an alert never wait. */
 const LOADS = 50;
 const URGENT_SHARE = 0.5;
@@ -48,9 +50,9 @@ const ruleOf = ({ source, labels }: LimitReading, { clusters }: Topology): strin
       )?.name ?? null)
     : (source.rule?.name ?? null);
 
-const holderAmong = (held: readonly VectorSample[], used: number, allowed: number): Holder | null => {
+const holderAmong = (held: readonly VectorSample[], used: number): Holder | null => {
   const [most] = held
-    .filter(({ value }) => value >= MIN_HELD_SHARE * used && value <= allowed)
+    .filter(({ value }) => value >= MIN_HELD_SHARE * used && value <= MAX_HELD_SHARE * used)
     .sort((a, b) => b.value - a.value);
   const { holder = '', part = '', node = '' } = most?.labels ?? {};
   return most !== undefined && isHolder(holder)
@@ -101,7 +103,7 @@ export const createLimits = (samples: Samples) => {
         const own = nodes.flatMap((node) => held.get(`${node} ${reading.labels.resource}`) ?? []);
         // A member that has failed no longer says what held the resource.
         const last = outlook.reachedAt === null ? null : (known.get(reading.key)?.holder ?? null);
-        const holder = holderAmong(own, outlook.allowed - reading.free, outlook.allowed) ?? last;
+        const holder = holderAmong(own, outlook.allowed - reading.free) ?? last;
         return { ...outlook, reading, history, nodes, holder, rule: ruleOf(reading, topology) };
       });
       for (const limit of current) known.set(limit.reading.key, limit);

@@ -11,10 +11,8 @@ export interface Trend {
   /** Per millisecond, with its standard error. */
   readonly slope: number;
   readonly slopeError: number;
-  /** Of the highs from the line. */
-  readonly deviation: number;
-  /** How much the level usually falls and rises again within a step. */
-  readonly swing: number;
+  /** How far below the line noise and short cycles take the level. */
+  readonly spread: number;
 }
 
 /** Two lines would fit fewer points exactly. */
@@ -63,10 +61,17 @@ const lastChange = (fit: ReturnType<typeof createFit>, ys: readonly number[], fr
   return least > 0 && gain > MIN_GAIN * variance ? lastChange(fit, ys, best.at) : from;
 };
 
-/** Whether two steps make up most of a rise, as an import and a backup would. */
+const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
+
+/** Whether steps that stand out from the others make up most of a rise, as an import and a backup would. */
 const isInJumps = (run: readonly Bucket[], rise: number): boolean => {
   const steps = run.slice(1).map(({ high }, i) => high - (run[i]?.high ?? high));
-  const [largest = 0, second = 0] = steps.sort((a, b) => b - a);
+  const usual = median(steps);
+  const noise = 5 * median(steps.map((step) => Math.abs(step - usual)));
+  const [largest = 0, second = 0] = steps
+    .map((step) => Math.max(0, step - usual - noise))
+    .sort((a, b) => b - a);
   return largest + second > rise / 2;
 };
 
@@ -92,16 +97,14 @@ export const trendOf = (buckets: readonly Bucket[], isCoarse: boolean): Trend | 
   if (!(slope > MIN_SIGNIFICANCE * slopeError)) return null;
   const from = run[0]?.at ?? last.at;
   if (isCoarse && isInJumps(run, slope * (last.at - from))) return null;
-  const ranges = run.map(({ low, high }) => high - low).sort((a, b) => a - b);
   const stepMs = (last.at - from) / (run.length - 1);
-  const swing = Math.max(0, (ranges[run.length >> 1] ?? 0) - slope * stepMs);
+  const swing = Math.max(0, median(run.map(({ low, high }) => high - low)) - slope * stepMs);
   return {
     from,
     to: last.at,
     level: last.high + intercept,
     slope,
     slopeError,
-    deviation,
-    swing,
+    spread: swing + 4 * deviation,
   };
 };

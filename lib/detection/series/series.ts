@@ -204,7 +204,7 @@ const limitSeries = (member: Labels, limit: LimitSeen, out: SeriesOut): void => 
   if ('holder' in limit) return out(LIMIT_METRICS.held, { ...labels, holder: limit.holder }, limit.held);
   if ('expiresAt' in limit) out(LIMIT_METRICS.expiry, labels, limit.expiresAt / 1000);
   else out(LIMIT_METRICS.free, labels, limit.free);
-  if (limit.allowed != null) out(LIMIT_METRICS.allowed, labels, limit.allowed);
+  if (limit.allowed !== null) out(LIMIT_METRICS.allowed, labels, limit.allowed);
 };
 
 /** Alarms of the members' own system, and readings that only this system has. */

@@ -23,16 +23,18 @@ const RESOURCE_TABLE = {
   memory: { unit: 'bytes' },
   connections: { unit: 'count', followsLoad: true },
   'file-descriptors': { unit: 'count', followsLoad: true, breaksMember: true },
+  /** The kernel's table, without which it drops new connections. */
+  'tracked-connections': { unit: 'count', followsLoad: true },
   shards: { unit: 'count', isOfCluster: true },
   /** The time that the log of a MongoDB primary covers. The member that lags most uses it. */
-  oplog: { unit: 'seconds', isOfCluster: true },
+  oplog: { unit: 'seconds', followsLoad: true, isOfCluster: true },
   /** Those of PostgreSQL, until they would wrap around. */
   'transaction-ids': { unit: 'count', isOfCluster: true },
   certificate: { unit: 'expiry' },
   /** The one that Quorate shows. */
   'client-certificate': { unit: 'expiry' },
   /** The one with which Quorate logs in. */
-  token: { unit: 'expiry' },
+  token: { unit: 'expiry', isOfCluster: true },
 } as const satisfies Record<string, Resource>;
 export type ResourceId = keyof typeof RESOURCE_TABLE;
 export const RESOURCES: Readonly<Record<ResourceId, Resource>> = RESOURCE_TABLE;
@@ -47,6 +49,7 @@ export const HOLDERS = [
   'failing-archive',
   'old-transaction',
   'topic',
+  'stream',
   'snapshots',
 ] as const;
 export type HolderKind = (typeof HOLDERS)[number];
@@ -59,8 +62,8 @@ export type LimitSeen = { readonly resource: ResourceId; readonly part: string }
       /** Null: it only says what is left. */
       readonly allowed: number | null;
     }
-  /** Wall clock. */
-  | { readonly expiresAt: Ms }
+  /** By the wall clock. `allowed` is its lifetime in seconds; null: unknown. */
+  | { readonly expiresAt: Ms; readonly allowed: number | null }
   /** `part` is the holder's name. */
   | { readonly holder: HolderKind; readonly held: number }
 );

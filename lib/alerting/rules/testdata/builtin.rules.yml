@@ -471,3 +471,30 @@ groups:
         annotations:
           summary: The probe of {{ $labels.instance }} is failing.
           description: The blackbox exporter of job {{ $labels.job }} has reported a failure for 1 minute.
+      - alert: LimitNearlyReached
+        expr: quorate_limit_used_ratio{rule=""} > 0.9
+        for: 2m
+        keep_firing_for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} has nearly reached a limit."
+          description: Alerts ▸ Risks shows its forecast.
+      - alert: LimitApproaching
+        expr: quorate_limit_time_left_seconds{rule=""} < 86400
+        for: 2m
+        keep_firing_for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} is approaching a limit."
+          description: Alerts ▸ Risks shows its forecast.
+      - alert: LimitImminent
+        expr: min without (rule) (quorate_limit_time_left_seconds) < 3600
+        for: 15s
+        keep_firing_for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} is about to reach a limit."
+          description: Alerts ▸ Risks shows its forecast.

@@ -12,7 +12,8 @@ export const conditionsBody = z.object({
   /** Percentage of messages that are lost, in either direction. */
   lossPercent: z.number(),
   clockAheadMs: z.number(),
-  isDiskFull: z.boolean(),
+  /** When the disk begins to fill, and when it is full; null: it keeps its level. */
+  diskFill: z.object({ from: z.number(), to: z.number() }).nullable(),
   isDiskStalled: z.boolean(),
 });
 export type Conditions = z.infer<typeof conditionsBody>;
@@ -22,7 +23,7 @@ export const GOOD_CONDITIONS: Conditions = {
   delayMs: 0,
   lossPercent: 0,
   clockAheadMs: 0,
-  isDiskFull: false,
+  diskFill: null,
   isDiskStalled: false,
 };
 

@@ -8,6 +8,7 @@ import path from 'node:path';
 import { z } from 'zod';
 
 import { arrivesFromMonitor, begin, conditionsBody, GOOD_CONDITIONS, isLost } from '#demo/conditions.ts';
+import { DISK_BYTES, freeBytes } from '#demo/disk.ts';
 import { openJournal } from '#demo/journal.ts';
 import type { Effects, Json, Machine } from '#demo/machine.ts';
 import { createMemberMetrics } from '#demo/member-metrics.ts';
@@ -83,7 +84,7 @@ const send = (to: string, body: Json): void => {
 };
 const NO_SPACE = 'ENOSPC';
 const write = (records: Effects['records']): void => {
-  if (conditions.isDiskFull)
+  if (freeBytes(conditions, Date.now()) === 0)
     throw Object.assign(new Error(`${NO_SPACE}: no space left on device, write`), { code: NO_SPACE });
   const began = now();
   journal.append(records);
@@ -245,6 +246,8 @@ const serve = async (request: IncomingMessage, response: ServerResponse): Promis
       longestPauseMs: Math.round(pauses.longestMs(now())),
       syncMs: stalledAt === null ? 0 : Math.round(now() - stalledAt),
       storageError: unwritten?.error ?? null,
+      diskFreeBytes: freeBytes(conditions, Date.now()),
+      diskSizeBytes: DISK_BYTES,
     });
   if (at === '/metrics') {
     const text = await metrics.text(machine.status(now()));

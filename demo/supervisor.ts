@@ -247,6 +247,7 @@ class Supervisor implements SampleCluster {
         this.#faults.push(fault);
         return this.#tellAll();
       case 'disk-stall':
+      case 'disk-fill':
       case 'disk-full':
         if (ROSTER.some((seat) => seat.node === fault.node && seat.group === 'services'))
           throw refusal('bad-request', `node: ${fault.node} writes nothing to its disk`);

@@ -14,6 +14,7 @@ import type { DemoDto, FaultRequest } from '#lib/status/demo-schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
+import { FillingDisk } from './filling-disk.tsx';
 import { Outages } from './outages.tsx';
 import { StopSample } from './stop-sample.tsx';
 
@@ -22,6 +23,8 @@ type Member = DemoDto['services'][number];
 /** Faults that degrade a node without stopping it. */
 const DEGRADATIONS = ['slow', 'drop', 'skew', 'disk-full'] as const;
 type Degradation = (typeof DEGRADATIONS)[number];
+
+const UNITS: Partial<Record<FaultRequest['kind'], string>> = { drop: '%', 'disk-fill': ' s' };
 
 const Expectation = ({ kind }: { kind: 'kill' | 'stop' | 'partition' | Degradation }) => {
   const t = useTranslations();
@@ -200,7 +203,7 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
             <li key={fault.id} className="flex min-h-8 items-center gap-2 border-b border-line">
               <Glyph name="down" />
               <b>{fault.kind}</b> {fault.node}
-              {fault.value !== undefined && ` ${fault.value}${fault.kind === 'drop' ? '%' : ' ms'}`}
+              {fault.value !== undefined && ` ${fault.value}${UNITS[fault.kind] ?? ' ms'}`}
               {fault.peer !== undefined && ` ${fault.direction === 'to' ? '→' : '↔'} ${fault.peer}`}
               <span className="note ml-auto">{now === 0 ? '' : sinceSpan(fault.at, lang, now)}</span>
               <Button
@@ -214,6 +217,7 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
         </ul>
       )}
       {demo !== undefined && <Outages demo={demo} act={act} />}
+      {demo !== undefined && <FillingDisk {...{ demo, act, onClose }} />}
       <table className="grid-table mb-2">
         <TableHead columns={['ui.node', 'ui.state']} action="ui.faults" />
         <tbody>

@@ -7,6 +7,9 @@ export const clusterHref = (id: string): string => `/clusters/${encodeURICompone
 export const checkHref = (id: string): string => `/checks/${encodeURIComponent(id)}`;
 export const incidentHref = (id: string): string => `/incidents/${encodeURIComponent(id)}`;
 export const ruleHref = (id: string): string => `/rules/${encodeURIComponent(id)}`;
+/** @param cluster absent: those of all */
+export const risksHref = (cluster?: string): string =>
+  cluster === undefined ? '/risks' : `/risks?cluster=${encodeURIComponent(cluster)}`;
 export const OBJECTIVES_HREF = '/rules/objectives';
 /** The id of a service contains its namespace: `shop/cart`. */
 export const serviceHref = (id: string): string =>

@@ -17,6 +17,7 @@ export const FAULT_KINDS = [
   'skew',
   'disk-full',
   'disk-stall',
+  'disk-fill',
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -31,6 +32,7 @@ const VALUES: Readonly<
   slow: { what: 'milliseconds by which answers and messages are late', usual: 250, least: 1, most: 10_000 },
   drop: { what: 'percent of the messages that are lost', usual: 30, least: 1, most: 100 },
   skew: { what: 'milliseconds by which the clock is ahead', usual: 5000, least: -HOUR_MS, most: HOUR_MS },
+  'disk-fill': { what: 'seconds until the disk is full', usual: 300, least: 1, most: 86_400 },
 };
 
 /**
@@ -85,12 +87,14 @@ export const conditionsOf = (
 ): Conditions => {
   const own = (kind: FaultKind): Fault | undefined =>
     faults.find((fault) => fault.node === node && fault.kind === kind);
+  const filling = own('disk-full') ?? own('disk-fill');
   return {
     cuts: cutsOf(node, faults, othersOf),
     delayMs: own('slow')?.value ?? 0,
     lossPercent: own('drop')?.value ?? 0,
     clockAheadMs: own('skew')?.value ?? 0,
-    isDiskFull: own('disk-full') !== undefined,
+    diskFill:
+      filling === undefined ? null : { from: filling.at, to: filling.at + 1000 * (filling.value ?? 0) },
     // The members of a group share their storage.
     isDiskStalled: faults.some(
       (fault) => fault.kind === 'disk-stall' && [fault.node, ...othersOf(fault.node)].includes(node),

@@ -13,6 +13,7 @@ const FAULT_KINDS = [
   'skew',
   'disk-full',
   'disk-stall',
+  'disk-fill',
 ] as const;
 export const FaultRequestSchema = z.object({
   kind: z.enum(FAULT_KINDS),
@@ -20,7 +21,7 @@ export const FaultRequestSchema = z.object({
   /** A member, or `monitor`; absent: all others. */
   peer: z.string().optional(),
   direction: z.enum(['both', 'to', 'from']).optional(),
-  /** Milliseconds for `slow` and `skew`, a percentage for `drop`; absent: a default. */
+  /** Milliseconds for `slow` and `skew`, a percentage for `drop`, seconds for `disk-fill`; absent: a default. */
   value: z.number().optional(),
 });
 export type FaultRequest = z.infer<typeof FaultRequestSchema>;

@@ -34,6 +34,9 @@ const statusRules = (termPath: string, textPath: string): Rules => ({
   longestPauseMs: { json: 'longestPauseMs' },
   syncMs: { json: 'syncMs' },
   storageError: { json: 'storageError' },
+  limits: {
+    resources: [{ resource: 'disk', free: { json: 'diskFreeBytes' }, allowed: { json: 'diskSizeBytes' } }],
+  },
   peers: {
     peers: { json: 'peers[*]' },
     fields: {

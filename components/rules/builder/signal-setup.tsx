@@ -39,7 +39,7 @@ const WriteCheckOffer = ({ cluster }: { cluster: string }) => {
 /** Offers to set up what a signal without values needs. */
 export const SignalSetup = ({ subject }: { subject: SignalSubject }) => {
   const { needs } = SIGNALS[subject.signal];
-  if (useIsReadOnly() || needs === undefined) return null;
+  if (useIsReadOnly() || needs === undefined || needs === 'forecast') return null;
   return (
     <div className="mt-2 flex flex-wrap gap-2" data-testid="signal-setup">
       {needs === 'write-check' ? <WriteCheckOffer cluster={subject.scope} /> : <AddButton />}

@@ -1,6 +1,8 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 
+import { LIMIT_METRICS } from '../risks/limit.ts';
+
 export const COMPARISONS = ['>', '>=', '<', '<=', '==', '!='] as const;
 export type ComparisonOp = (typeof COMPARISONS)[number];
 
@@ -46,6 +48,9 @@ const FILTERS: ReadonlySet<string | undefined> = new Set(['And', 'Unless']);
 /** Finds `a > 1` also in `(a > 1) and b`. Null: there is no comparison that filters. */
 export const comparisonIn = (expr: string): Comparison | null => {
   let node = expr.length > MAX_DESCRIBED ? null : parser.parse(expr).topNode.firstChild;
+  // A system's warning about a limit also fires by its forecast, which follows after `or`.
+  if (node?.firstChild?.nextSibling?.name === 'Or' && expr.includes(`${LIMIT_METRICS.usedShare}{rule=`))
+    node = node.firstChild;
   while (
     node?.name === 'ParenExpr' ||
     (node?.name === 'BinaryExpr' && FILTERS.has(node.firstChild?.nextSibling?.name))

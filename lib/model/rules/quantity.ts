@@ -1,4 +1,5 @@
 import { QUANTITY, UNIT } from '../alerts/rule-annotations.ts';
+import { LIMIT_METRICS } from '../risks/limit.ts';
 import type { Labels } from '../series/labels.ts';
 import { scaleOf, UNIT_IDS } from '../units/scales.ts';
 import { outlineOf, unitOf } from '../units/unit-of.ts';
@@ -26,12 +27,15 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ['ratio', 'percentunit'],
 ]);
 const HUMANIZED = /\$value\s*\|\s*humanize(Percentage|Duration)|humanize(Percentage|Duration)\s+\$value\b/;
+/** What is used of a limit, or what is free. */
+const LIMIT_SHARE = new RegExp(`^(?:1 - )?max *\\(${LIMIT_METRICS.usedShare}\\)$`);
 const TIME_SPAN = /^(?=[^*/%^]*$).*(?:-\s*time\(\)|time\(\)\s*-)/s;
 
 const unitOfQuery = (query: string, subject: Subject): string => {
   if (subject.kind === 'signal') return SIGNALS[subject.signal].unit ?? '';
   const unit = unitOf(subject.kind === 'query' ? measuredPart(query) : query);
   if (unit !== null) return UNIT_IDS[unit];
+  if (LIMIT_SHARE.test(outlineOf(query))) return 'percentunit';
   if (subject.kind === 'query') return TIME_SPAN.test(outlineOf(query)) ? 's' : '';
   if (subject.whole !== null) return '';
   if (subject.window !== '') return subject.metric.endsWith('_bytes_total') ? 'Bps' : '';

@@ -1,5 +1,7 @@
+import { LIMIT_METRICS } from '../risks/limit.ts';
 import { SERVICE_METRICS } from '../service.ts';
 import { CERTIFICATE_METRIC } from '../targets/certificate.ts';
+import { NODE_HOST_METRIC } from './host-queries.ts';
 
 /** Something that users can alert on without knowing its metrics. */
 export interface Signal {
@@ -17,7 +19,7 @@ export interface Signal {
   /** Of its query; absent: none. */
   readonly unit?: 'percent' | 'd' | 's' | 'ms';
   /** What must be set up before it has values. */
-  readonly needs?: 'write-check' | 'node-exporter' | 'tls' | 'services';
+  readonly needs?: 'write-check' | 'node-exporter' | 'tls' | 'services' | 'forecast';
 }
 
 const select = (metric: string, ...matchers: string[]): string =>
@@ -40,6 +42,17 @@ const ofNodes = (query: string) =>
     op: '>',
     query: (matcher: string): string =>
       matcher === '' ? query : `(${query} and on (node) quorate_member_info{${matcher}})`,
+  }) as const;
+
+/** The limits of a cluster's hosts have `instance` in place of `cluster`. The label `rule` is only for built-in rules. */
+const ofLimits = (metric: string, factor = '') =>
+  ({
+    scope: 'cluster',
+    listedBy: 'quorate_cluster_info',
+    query: (matcher: string): string => {
+      const ofHosts = `${metric} and on (instance) (${NODE_HOST_METRIC} and on (node) quorate_member_info{${matcher}})`;
+      return `${factor}max without (rule) (${matcher === '' ? metric : `${select(metric, matcher)} or ${ofHosts}`})`;
+    },
   }) as const;
 
 const OF_HOSTS = {
@@ -116,6 +129,21 @@ const ALL = {
     needs: 'tls',
     op: '<',
     threshold: 30,
+  },
+  'limit-use': {
+    ...ofLimits(LIMIT_METRICS.usedShare, '100 * '),
+    name: 'Limit use',
+    unit: 'percent',
+    op: '>',
+    threshold: 80,
+  },
+  'time-left': {
+    ...ofLimits(LIMIT_METRICS.timeLeft),
+    name: 'Time until a limit',
+    unit: 's',
+    needs: 'forecast',
+    op: '<',
+    threshold: 3 * 86_400,
   },
   cpu: {
     ...OF_HOSTS,

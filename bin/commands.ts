@@ -144,6 +144,13 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     run: async (_args, { url = DEFAULT_URL, 'fail-on': failOn }) =>
       (await import('./client.ts')).showStatus(url, failOn === 'partial-outage'),
   },
+  risks: {
+    usage: {
+      '': 'List the limits that are near and the standing risks, the most urgent first. The exit code is 3 if an alert fires for a risk that isn’t accepted.',
+    },
+    options: ['cluster', 'json', 'url'],
+    run: async (_args, options) => (await import('./risks.ts')).showRisks(options),
+  },
   'ok-to-stop': {
     usage: {
       '': 'Ask whether all clusters keep working if some nodes stop now. The exit code is 0 for yes, 3 for no, and 4 for unknown.',
@@ -190,7 +197,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       'list|heal|stop': 'List the sample cluster’s processes and faults, heal all faults, or stop it.',
       remove: 'Stop the sample cluster if it runs, and remove its data.',
       'fault KIND NODE [PEER] [both|to|from] [VALUE]':
-        'Cause a fault: kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full, disk-stall (of its whole cluster). PEER may be `monitor`.',
+        'Cause a fault: kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full, disk-fill (seconds until it is full), disk-stall (of its whole cluster). PEER may be `monitor`.',
     },
     options: ['url'],
     run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).runDemo(url, args),

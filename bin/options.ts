@@ -168,6 +168,7 @@ export const OPTIONS = {
     about:
       'How long after the command its nodes may still go down, if none has yet; by default `1m`, or half of `--for` if that is less.',
   },
+  cluster: { type: 'string', value: 'NAME', about: 'Only the risks of this cluster.' },
   json: { type: 'boolean', about: 'Print the response of the API.' },
   version: { type: 'boolean', about: 'Show the version and the commit.' },
   help: { type: 'boolean', short: 'h', about: 'Show the commands and options.' },

@@ -26,6 +26,8 @@ const PATHS = [
   '/alerts?group=time&span=7d',
   `/alerts?${PAST}`,
   '/incidents',
+  '/risks',
+  `/risks?${PAST}`,
   '/dashboards',
   '/status-pages',
   '/explore?expr=quorate_node_suspicion_phi',

@@ -25,6 +25,7 @@ test('theme and language survive a reload, and keyboard shortcuts open every pag
     ['c', '/clusters'],
     ['a', '/alerts'],
     ['i', '/incidents'],
+    ['k', '/risks'],
     ['e', '/explore'],
     ['r', '/traces'],
     ['d', '/dashboards'],

@@ -8,6 +8,7 @@ import { ClusterActions } from '#components/maintenance/actions.tsx';
 import { PageTabs } from '#components/marks/page-tabs.tsx';
 import { HeadButtons } from '#components/node/head-buttons.tsx';
 import { KeyCharts } from '#components/node/key-charts.tsx';
+import { OpenRisks } from '#components/risks/open-risks.tsx';
 import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
 import { Loading } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -102,6 +103,7 @@ export const ClusterPage = ({ id, firstTab }: { id: string; firstTab?: Tab }) =>
   return (
     <WithinCluster id={cluster.id} members={cluster.members.map(({ node }) => node)}>
       <Head cluster={cluster} />
+      <OpenRisks key={`risks ${cluster.id}`} cluster={cluster.id} limit={3} className="mt-2 sm:ml-8" />
       <Tabs key={cluster.id} {...{ cluster, firstTab }} />
     </WithinCluster>
   );

@@ -17,4 +17,6 @@ export const nodePage = (node: string, past: string | null): string =>
   page(`/nodes/${encodeURIComponent(node)}`, past);
 export const nodesPage = (past: string | null): string => page('/nodes', past);
 export const alertsPage = (past: string | null): string => page('/alerts', past);
+export const risksPage = (cluster: string | null): string =>
+  page('/risks', null, cluster === null ? {} : { cluster });
 export const servicesPage = (past: string | null): string => page('/topology', past, { view: 'services' });

@@ -20,6 +20,7 @@ import { LeaderPanel } from './leader-panel.tsx';
 import { OverviewPanel } from './overview-panel.tsx';
 import type { PanelSnapshot } from './polling.ts';
 import { pollingOf, readSnapshot } from './polling.ts';
+import { RisksPanel } from './risks-panel.tsx';
 import { ServicesPanel } from './services-panel.tsx';
 import { SuspicionPanel } from './suspicion-panel.tsx';
 import { TimelinePanel } from './timeline-panel.tsx';
@@ -63,6 +64,8 @@ const Panel = ({ data }: { data: EmbedDto }) => {
       return <LeaderPanel data={data} />;
     case 'alerts':
       return <AlertsPanel data={data} />;
+    case 'risks':
+      return <RisksPanel data={data} />;
     case 'chart':
       return <ChartPanel data={data} />;
   }

@@ -39,6 +39,7 @@ const HEIGHT: Readonly<Record<EmbedSubject['panel'], string>> = {
   timeline: '330',
   fleet: '460',
   services: '460',
+  risks: '260',
   dashboard: '600',
 };
 

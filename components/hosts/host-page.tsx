@@ -10,6 +10,7 @@ import { SectionHead } from '#components/marks/section-head.tsx';
 import { StateMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { SHOWN_STATES } from '#components/overview/counts.tsx';
+import { Limits } from '#components/risks/limits.tsx';
 import { NodeHost } from '#components/services/node-section.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -96,6 +97,7 @@ export const HostPage = ({ host }: { host: string }) => {
         <div className="grid grid-cols-1 content-start gap-6">
           <NodeTable nodes={nodes} />
           <NodeHost node={worst.id} />
+          <Limits nodes={nodes} />
         </div>
         {!isPast && (
           <section className="grid grid-cols-1 content-start justify-items-start gap-2">

@@ -20,6 +20,7 @@ export type GlyphName =
   | 'deploy'
   | 'note'
   | 'fault'
+  | 'risk'
   | 'info';
 
 /** Each state has its own shape, so that users don't depend on color. */
@@ -114,6 +115,16 @@ const SHAPES: Readonly<Record<GlyphName, React.ReactNode>> = {
       <path d="M3 1.4h7L8.2 3.9 10 6.4H3z" fill="currentColor" />
     </>
   ),
+  risk: (
+    <path
+      d="M6 1.6 11.1 10.5H.9zM6 5v2.4m0 1.4v.1"
+      fill="none"
+      stroke="currentColor"
+      strokeLinecap="round"
+      strokeLinejoin="round"
+      strokeWidth="1.1"
+    />
+  ),
   info: <path d="M6 1v10M1 6h10" stroke="currentColor" strokeWidth="1.4" />,
 };
 
@@ -136,6 +147,7 @@ const COLOURS: Readonly<Record<GlyphName, string>> = {
   deploy: 'text-ink',
   note: 'text-ink',
   fault: 'text-ink',
+  risk: 'text-ink-2',
   info: 'text-ink-3',
 };
 

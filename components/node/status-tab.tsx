@@ -3,6 +3,7 @@ import { Fact } from '#components/marks/fact.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { Flags, StateMark } from '#components/marks/state.tsx';
+import { Limits } from '#components/risks/limits.tsx';
 import { clusterHref, hostHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
@@ -130,6 +131,8 @@ export const StatusTab = ({ node, check }: { node: NodeDto; check: string | unde
       </div>
       <HeldRequests node={node} />
       <Facts node={node} check={check} />
+      {/* The facts of a check have its certificate. */}
+      {check === undefined && <Limits nodes={[node]} className="border-t border-line-2 py-2.5" />}
       <Availability
         of={check === undefined ? { node: node.id } : { cluster: check }}
         state={shownState(node)}

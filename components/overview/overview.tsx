@@ -10,6 +10,7 @@ import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { ManualLinks } from '#components/help/manual-links.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { OpenRisks } from '#components/risks/open-risks.tsx';
 import { InfrastructureSection, useWorst } from '#components/services/overview-section.tsx';
 import type { FirstServices } from '#components/services/overview-section.tsx';
 import { AddButton } from '#components/settings/add-button.tsx';
@@ -127,6 +128,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   const table = (
     <>
       <FiringAlerts />
+      <OpenRisks limit={1} className="-mt-2 mb-3" />
       {affected > 1 ? (
         <FleetGrid clusters={sorted} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />
       ) : (

@@ -62,6 +62,7 @@ export const SECTIONS: readonly Section[] = [
     pages: [
       { href: '/alerts', code: 'alerts.title', key: 'a' },
       { href: '/incidents', code: 'incidents.title', key: 'i' },
+      { href: '/risks', code: 'risks.title', key: 'k' },
     ],
     details: ['/runbooks'],
   },

@@ -32,6 +32,7 @@ import {
 } from './headline.ts';
 import { embedProblem, frameOf } from './options.ts';
 import type { EmbedOptions } from './options.ts';
+import { readOpenRisks } from './risks.ts';
 import type { EmbedDto, EmbedOf, EmbedPanelName, HeadlineDto } from './schema.ts';
 import { live } from './services.ts';
 import { withoutQuotes, withoutWords } from './without-words.ts';
@@ -349,5 +350,6 @@ export const READERS: Readonly<Record<EmbedPanelName, (options: EmbedOptions) =>
   timeline: readAlertTimeline,
   fleet: readFleet,
   services: readServices,
+  risks: readOpenRisks,
   dashboard: readDashboard,
 };

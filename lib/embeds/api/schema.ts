@@ -8,6 +8,7 @@ import { LEVELS } from '#lib/model/clusters/node.ts';
 import { MEMBER_MARKS } from '#lib/model/clusters/shown.ts';
 import { UNITS } from '#lib/model/series/unit.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
+import { RiskSchema, RisksSchema } from '#lib/risks/api/schema.ts';
 import {
   ClusterRowSchema,
   ClusterSchema,
@@ -37,6 +38,7 @@ export const EMBED_PANELS = [
   'timeline',
   'fleet',
   'services',
+  'risks',
   'dashboard',
 ] as const;
 export type EmbedPanelName = (typeof EMBED_PANELS)[number];
@@ -268,6 +270,20 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     panel: z.literal('services'),
     ...frame,
     headline,
+  }),
+  z.object({
+    panel: z.literal('risks'),
+    ...frame,
+    headline,
+    /** Null for a past time, whose risks aren't known. */
+    counts: RisksSchema.shape.counts.nullable(),
+    /** The open ones, the most urgent first. */
+    risks: z.array(
+      RiskSchema.pick({ id: true, kind: true, severity: true, title: true }).extend({
+        /** Null for a standing risk, and for what expires. */
+        usedShare: z.number().nullable(),
+      }),
+    ),
   }),
   DashboardSchema.extend(frame),
   TileSchema.extend(frame),

@@ -7,6 +7,7 @@ import { visible } from '#lib/messages/visible.ts';
 import { withOutages } from '#lib/model/clusters/availability.ts';
 import { namesWithin } from '#lib/model/clusters/member-name.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
+import { usedPercent } from '#lib/model/risks/figures.ts';
 import { alertMark, bandOf, levelBands, shapeOf } from '#lib/model/state-shapes.ts';
 import type { Band, Tone } from '#lib/model/state-shapes.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -295,6 +296,18 @@ const servicesSection = ({ headline, calls, workloads }: EmbedOf<'services'>, t:
   ],
 });
 
+const risksSection = ({ headline, counts, risks }: EmbedOf<'risks'>, t: Writer): Section => ({
+  title: t('risks.title'),
+  ...said(headline, t),
+  rows: risks.slice(0, MAX_ROWS).map(({ severity, title, usedShare }) => ({
+    tone: toneOf(severity),
+    name: t(severity === 'info' ? 'risks.open' : `alerts.${severity}`),
+    middle: t(title.code, title.params),
+    value: usedShare === null ? '' : `${usedPercent({ usedShare })}%`,
+  })),
+  notes: moreOf((counts?.open ?? 0) - MAX_ROWS, t),
+});
+
 const sectionsOf = (data: EmbedDto, t: Writer): Section[] => {
   switch (data.panel) {
     case 'overview':
@@ -324,6 +337,8 @@ const sectionsOf = (data: EmbedDto, t: Writer): Section[] => {
       return [fleetSection(data, t)];
     case 'services':
       return [servicesSection(data, t)];
+    case 'risks':
+      return [risksSection(data, t)];
     case 'chart':
       return [chartSection(data, t)];
   }

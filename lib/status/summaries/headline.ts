@@ -2,7 +2,7 @@ import type { SummaryDto } from '#lib/events/api/schema.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
-/** What a headline's glyph stands for: a level, the state of a node, or what `alertMark` says of an alert. */
+/** What a headline's glyph stands for: a level, the state of a node, or what `alertMark` and `riskMark` say. */
 export const HEADLINE_MARKS = [
   ...LEVELS,
   'up',
@@ -15,6 +15,7 @@ export const HEADLINE_MARKS = [
   'warning',
   'pending',
   'suppressed',
+  'risk',
 ] as const;
 
 /** What a page says first. Its panels and their images say the same. */

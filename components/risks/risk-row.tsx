@@ -42,8 +42,8 @@ export const RiskRow = ({ risk, at, onChange }: { risk: RiskDto; at: string; onC
   const between = useBetween();
   const { clock } = useTimes();
   const row = useRef<HTMLLIElement>(null);
-  const { id, kind, severity, clusters, title, why, next, limit, acceptance } = risk;
-  const mayAccept = useRights().mayChange(clusters.length === 0 ? null : clusters) && severity !== 'critical';
+  const { id, kind, severity, scope, title, why, next, limit, acceptance } = risk;
+  const mayAccept = useRights().mayChange(scope) && severity !== 'critical';
   const reopen = (): void => {
     row.current?.focus(); // its button goes away
     request('delete /api/risks/{risk}/acceptance', { risk: id }).then(onChange, showFailure);

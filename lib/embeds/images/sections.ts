@@ -7,7 +7,6 @@ import { visible } from '#lib/messages/visible.ts';
 import { withOutages } from '#lib/model/clusters/availability.ts';
 import { namesWithin } from '#lib/model/clusters/member-name.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
-import { usedPercent } from '#lib/model/risks/figures.ts';
 import { alertMark, bandOf, levelBands, shapeOf } from '#lib/model/state-shapes.ts';
 import type { Band, Tone } from '#lib/model/state-shapes.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -15,6 +14,7 @@ import { namesBy } from '#lib/model/titles.ts';
 import type { NameOf } from '#lib/model/titles.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { alertRowName, shortWhere } from '#lib/status/summaries/alert-rows.ts';
+import { riskFigure } from '#lib/status/summaries/risks.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
 import { embedProblem } from '../api/options.ts';
@@ -299,12 +299,16 @@ const servicesSection = ({ headline, calls, workloads }: EmbedOf<'services'>, t:
 const risksSection = ({ headline, counts, risks }: EmbedOf<'risks'>, t: Writer): Section => ({
   title: t('risks.title'),
   ...said(headline, t),
-  rows: risks.slice(0, MAX_ROWS).map(({ severity, title, usedShare }) => ({
-    tone: toneOf(severity),
-    name: t(severity === 'info' ? 'risks.open' : `alerts.${severity}`),
-    middle: t(title.code, title.params),
-    value: usedShare === null ? '' : `${usedPercent({ usedShare })}%`,
-  })),
+  rows: risks.slice(0, MAX_ROWS).map((risk) => {
+    const { severity, title } = risk;
+    const figure = riskFigure(risk);
+    return {
+      tone: toneOf(severity),
+      name: t(severity === 'info' ? 'risks.open' : `alerts.${severity}`),
+      middle: t(title.code, title.params),
+      value: figure === null ? '' : t(figure.code, figure.params),
+    };
+  }),
   notes: moreOf((counts?.open ?? 0) - MAX_ROWS, t),
 });
 

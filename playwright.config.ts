@@ -21,6 +21,7 @@ const WAITING = [
   'observers',
   'prometheus-setup',
   'proxy-login',
+  'risks',
   'rule-builder',
   'service',
   'silent-routes',

@@ -1,4 +1,4 @@
-// Takes the pictures of the manual from the sample cluster, in about five minutes. Run it on an idle machine.
+// Takes the pictures of the manual from the sample cluster, in about eight minutes. Run it on an idle machine.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -93,3 +93,9 @@ await shoot(
 );
 await shoot('alerts-light', '/alerts');
 await shoot('embed-light', '/alerts', () => page.getByRole('button', { name: 'Embed' }).last().click());
+
+await calm();
+await inject({ kind: 'disk-fill', node: 'kv-1', value: 180 }, { kind: 'skew', node: 'px-3', value: 60_000 });
+await shoot('risks-light', '/risks', () =>
+  page.locator('[data-forecast=confirmed]').waitFor({ timeout: 180_000 }),
+);

@@ -157,6 +157,7 @@ test('rejects invalid faults and lists the valid options', async (t) => {
     /percent of the messages that are lost, from 1 to 100/,
   );
   await assert.rejects(cluster.inject({ kind: 'disk-full', node: 'web-1' }), /web-1 writes nothing/);
+  await assert.rejects(cluster.inject({ kind: 'disk-fill', node: 'web-1' }), /web-1 writes nothing/);
   await assert.rejects(cluster.inject({ kind: 'kill', node: 'kv-9' }), /'kv-9'.*kv-1, .*web-2/);
   await assert.rejects(cluster.inject({ kind: 'partition', node: 'kv-1', peer: 'nobody' }), /'nobody'/);
   await assert.rejects(cluster.inject({ kind: 'partition', node: 'kv-1', peer: 'kv-1' }), /itself/);

@@ -128,7 +128,9 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
       intervalMs: 2000,
     });
   const scopes = { cluster: 'orders', instance: host.address, service: 'shop/cart' };
-  for (const signal of SIGNAL_IDS)
+  // A forecast takes minutes of growth, so `risks.spec.ts` has that signal.
+  const signals = SIGNAL_IDS.filter((id) => id !== 'time-left');
+  for (const signal of signals)
     for (const scope of [scopes[SIGNALS[signal].scope], '', 'elsewhere']) {
       const { op, threshold } = SIGNALS[signal];
       const expr = exprOf({
@@ -159,9 +161,7 @@ test('without PromQL, eight actions send the lag of a real etcd to a webhook; ev
     );
   await expect
     .poll(async () => [...new Set((await firing()).map(({ rule }) => rule))].toSorted())
-    .toEqual(
-      SIGNAL_IDS.flatMap((id) => [`${id} of all`, `${id} of ${scopes[SIGNALS[id].scope]}`]).toSorted(),
-    );
+    .toEqual(signals.flatMap((id) => [`${id} of all`, `${id} of ${scopes[SIGNALS[id].scope]}`]).toSorted());
   for (const { annotations } of await firing()) expect(annotations.summary).not.toMatch(/^ | {2}|<error|NaN/);
 });
 

@@ -79,4 +79,10 @@ test('every built-in rule says what it watches, with its tuned threshold', () =>
   for (const name of BUILTIN_RULES.keys()) assert.doesNotMatch(builtin(name) ?? '', /[a-z]_[a-z]/, name);
   assert.equal(builtin('CertificateExpiring'), 'Time until a certificate expires below 14 d for 5 min');
   assert.match(builtin('etcdDatabaseQuotaLowSpace', [{ threshold: 0.7 }]) ?? '', /quota above 70%/);
+  assert.equal(builtin('LimitNearlyReached'), 'Use of a limit above 90% for 2 min');
+  assert.equal(builtin('LimitApproaching'), 'Time until a limit is reached below 1 d for 2 min');
+  assert.equal(
+    builtin('LimitImminent', [{ threshold: 7200 }]),
+    'Time until a limit is reached below 2 h for 15 s',
+  );
 });

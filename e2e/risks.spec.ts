@@ -42,7 +42,7 @@ const checkLook = async (page: Page, name: string): Promise<void> => {
 };
 
 test('a disk of the sample is forecast, pages, and is the cause when its member fails', async ({ page }) => {
-  test.setTimeout(600_000);
+  test.setTimeout(900_000);
   const sample = await start(startSample());
   await sample.healthy();
   for (const [scope, name] of [

@@ -228,6 +228,6 @@ test('what goes wrong is said in the language of the reader', async () => {
   assert.deepEqual(await errorIn('en'), ['internal', 'Couldn’t load this panel. out of memory']);
   assert.deepEqual(await errorIn('en', 'weather'), [
     'not-found',
-    'Unknown panel “weather”. Available panels: overview, status, uptime, incidents, cluster, topology, suspicion, leader, alerts, chart, timeline, fleet, services, dashboard.',
+    'Unknown panel “weather”. Available panels: overview, status, uptime, incidents, cluster, topology, suspicion, leader, alerts, chart, timeline, fleet, services, risks, dashboard.',
   ]);
 });

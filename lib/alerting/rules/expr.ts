@@ -1,3 +1,4 @@
+import { isLimitWarning } from '#lib/model/rules/comparison.ts';
 import { chainOf } from '#lib/query/promql/ast.ts';
 import type { Binary, ComparisonOp, Expr } from '#lib/query/promql/ast.ts';
 import { typeOf } from '#lib/query/promql/check.ts';
@@ -76,6 +77,10 @@ export const numberOf = (expr: Expr): number | null => {
   }
   return number;
 };
+
+/** A system's warning about a limit also fires by its forecast, which follows its threshold after `or`. */
+export const withoutForecast = (whole: Expr, text: string): Expr =>
+  whole.kind === 'binary' && whole.op === 'or' && isLimitWarning(text) ? whole.left : whole;
 
 /** The part of an expression that its values come from: `a` in `a and b unless c`. */
 export const filteredPart = (whole: Expr): Expr => {

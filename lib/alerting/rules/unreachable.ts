@@ -9,7 +9,7 @@ import { scaleOf } from '#lib/model/units/scales.ts';
 import type { Binary, Expr } from '#lib/query/promql/ast.ts';
 import { parsePromql } from '#lib/query/promql/promql.ts';
 
-import { isComparison, numberOf, splitComparison } from './expr.ts';
+import { isComparison, numberOf, splitComparison, withoutForecast } from './expr.ts';
 import type { Rule } from './rule.ts';
 
 type Range = readonly [least: number, most: number];
@@ -61,7 +61,7 @@ type Checked = Pick<Rule, 'expr' | 'labels' | 'annotations' | 'source'>;
 
 const warningOf = (rule: Checked, lang: Lang): Text[] => {
   const { comparison: isShort, subject, unit } = quantityOf(rule);
-  const comparison = isShort && splitComparison(parsePromql(rule.expr));
+  const comparison = isShort && splitComparison(withoutForecast(parsePromql(rule.expr), rule.expr));
   if (comparison === null || directionOf(comparison.op) === 0) return [];
   const { left, op, limit } = comparison;
   // Other percentages may exceed 100%, such as the CPU use of a process.

@@ -45,12 +45,13 @@ const MAX_DESCRIBED = 20_000;
 
 const FILTERS: ReadonlySet<string | undefined> = new Set(['And', 'Unless']);
 
+/** Whether it is a system's warning about a limit: a threshold, `or` a forecast with the same values. */
+export const isLimitWarning = (expr: string): boolean => expr.includes(`${LIMIT_METRICS.timeLeft}{rule=`);
+
 /** Finds `a > 1` also in `(a > 1) and b`. Null: there is no comparison that filters. */
 export const comparisonIn = (expr: string): Comparison | null => {
   let node = expr.length > MAX_DESCRIBED ? null : parser.parse(expr).topNode.firstChild;
-  // A system's warning about a limit also fires by its forecast, which follows after `or`.
-  if (node?.firstChild?.nextSibling?.name === 'Or' && expr.includes(`${LIMIT_METRICS.usedShare}{rule=`))
-    node = node.firstChild;
+  if (node?.firstChild?.nextSibling?.name === 'Or' && isLimitWarning(expr)) node = node.firstChild;
   while (
     node?.name === 'ParenExpr' ||
     (node?.name === 'BinaryExpr' && FILTERS.has(node.firstChild?.nextSibling?.name))

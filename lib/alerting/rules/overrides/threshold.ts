@@ -1,14 +1,11 @@
 import type { Place } from '#lib/query/promql/ast.ts';
 import { parsePromql } from '#lib/query/promql/promql.ts';
 
-import { filteredPart, numberOf } from '../expr.ts';
+import { filteredPart, numberOf, withoutForecast } from '../expr.ts';
 
 /** The number that a built-in rule compares with; null: it has none that can be changed. */
 export const thresholdOf = (text: string): { readonly value: number; readonly place: Place } | null => {
-  const whole = parsePromql(text);
-  // The warning about a limit also fires by its forecast, which follows after `or`.
-  const isOfLimit = whole.kind === 'binary' && whole.op === 'or' && text.includes('quorate_limit_');
-  const expr = filteredPart(isOfLimit ? whole.left : whole);
+  const expr = filteredPart(withoutForecast(parsePromql(text), text));
   // With another margin, an alert about the quorum would be untrue.
   if (expr.kind !== 'binary' || !/^[<>]=?$/.test(expr.op) || text.includes('quorum_margin')) return null;
   const { right } = expr;

@@ -6,6 +6,7 @@ import { runSync } from '#lib/model/task.ts';
 import { parsePromql } from '#lib/query/promql/promql.ts';
 import { arraySamples, evalRange } from '#lib/query/promql/testdata/queries.ts';
 
+import { BUILTIN_RULES } from '../builtin-rules.ts';
 import { preview } from './preview.ts';
 
 const MINUTE = 60_000;
@@ -54,6 +55,31 @@ test('reads each series once, charts the compared expression, and counts the ban
       points: Array.from(points, ({ at, value }) => [at, value]),
     })),
   );
+});
+
+test('charts the warning about a limit against its threshold, and lets its forecast fire it', () => {
+  const name = 'etcdDatabaseQuotaLowSpace';
+  const flat = (metric: string, node: string, value: number) => ({
+    labels: { __name__: metric, node, rule: name },
+    samples: Array.from({ length: 61 }, (_sample, n) => ({ at: n * MINUTE, value })),
+  });
+  const samples = arraySamples([
+    flat('quorate_limit_used_ratio', 'calm', 0.5),
+    flat('quorate_limit_used_ratio', 'growing', 0.7),
+    flat('quorate_limit_time_left_seconds', 'growing', 7200),
+  ]);
+  const expr = BUILTIN_RULES.get(name)?.expr ?? '';
+  const draft = {
+    kind: 'alert',
+    name,
+    expr,
+    forMs: MINUTE,
+    keepFiringForMs: 0,
+    labels: {},
+    ...span,
+  } as const;
+  const { limit, series, fired } = runSync(preview(draft, samples, { wall: () => 0, mono: () => 0 }, {}));
+  assert.deepEqual([limit, series.length, fired], [{ op: '>', value: 0.8 }, 2, 1]);
 });
 
 test('charts an expression without a comparison as it is', () => {

@@ -13,7 +13,7 @@ import type { RemoteRuleQueries } from '#lib/query/remote-store/service/rule-que
 import { backtest } from '../backtest.ts';
 import type { Backtest, Band, ObservedRange, Steps } from '../backtest.ts';
 import { conditionsOf } from '../conditions.ts';
-import { splitComparison } from '../expr.ts';
+import { splitComparison, withoutForecast } from '../expr.ts';
 import { overlay, withoutName } from '../labelset.ts';
 import { evaluateVariants } from '../overrides/variants.ts';
 import type { Variants } from '../overrides/variants.ts';
@@ -225,7 +225,7 @@ export function* preview(
   const began = clock.mono();
   assertSpan(query);
   const expr = parsePromql(query.expr);
-  const comparison = query.kind === 'record' ? null : splitComparison(expr);
+  const comparison = query.kind === 'record' ? null : splitComparison(withoutForecast(expr, query.expr));
   const counted = counting(queryable);
   const span = { ...query, ...stepsOf(query, query.stepMs) };
   const answer = yield* rangeQuery(expr, counted.queryable, span.from, span.to, span.stepMs, {

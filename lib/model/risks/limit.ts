@@ -26,6 +26,7 @@ const RESOURCE_TABLE = {
   shards: { unit: 'count', isOfCluster: true },
   /** The time that the log of a MongoDB primary covers. The member that lags most uses it. */
   oplog: { unit: 'seconds', isOfCluster: true },
+  'prepared-statements': { unit: 'count', followsLoad: true },
   /** Those of PostgreSQL, until they would wrap around. */
   'transaction-ids': { unit: 'count', isOfCluster: true },
   certificate: { unit: 'expiry' },

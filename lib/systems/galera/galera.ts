@@ -2,6 +2,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { COMMITS, UNHEARD } from '../key-charts.ts';
 import { channelRules } from '../mysql/channels.ts';
+import { usageRules } from '../mysql/usage.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -32,7 +33,7 @@ const status: Rules<'isReadOnly'> = {
         isReadOnly === true && sources == null && mayHaveSources !== true ? 'readonly' : null,
     },
   ],
-  refusedClients: { json: 'refusedClients' },
+  ...usageRules,
   denial: { json: 'denial' },
   peers: { peers: { json: 'members[*]' }, fields: { id: { json: '' }, up: { const: true } } },
   members: { members: 'members[*]', fields: { id: { json: '' }, urls: { json: '' } } },

@@ -6,6 +6,7 @@ import type { System } from '../system.ts';
 import { channelRules } from './channels.ts';
 import { rules } from './rules.ts';
 import { STATES } from './states.ts';
+import { usageRules } from './usage.ts';
 
 /** Commits are in order, so one that waits for the disk holds up all others. */
 const STALLED_MS = 4000;
@@ -36,7 +37,7 @@ const status: Rules<'isCommitting' | 'waitingSince'> = {
   alarms: { strings: 'alarms[*]' },
   ...channelRules,
   lastError: [{ json: 'lastError' }, { json: 'channels.lastError' }],
-  refusedClients: { json: 'refusedClients' },
+  ...usageRules,
   isReadOnlyPrimary: { json: 'isReadOnlyPrimary' },
   isCommitting: { json: 'isCommitting' },
   waitingSince: {

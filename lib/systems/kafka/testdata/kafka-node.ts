@@ -70,6 +70,8 @@ export interface KafkaState {
   readonly deniesReassignments?: true;
   /** Its log directories that have failed. */
   readonly offlineLogs?: readonly string[];
+  /** The others, with the sizes of the partitions of each topic. Null: we may not ask. */
+  readonly disks?: readonly { readonly path: string; readonly total: number; readonly usable: number; readonly topics: Readonly<Record<string, readonly number[]>> }[] | null;
   /** The consumer groups that it coordinates. */
   readonly groups?: readonly ConsumerGroup[];
   /** The end of the log of each partition that it leads, by topic. */
@@ -369,14 +371,27 @@ const listOffsets: Respond = ({ ends = {} }) =>
     )
     .appendTaggedFields();
 
-const logDirs: Respond = ({ offlineLogs = [] }) =>
-  Writer.create()
+/** A request without a list of topics is for all of them. */
+const logDirs: Respond = ({ offlineLogs = [], disks = [] }, request) => {
+  const isForAll = request.readUnsignedVarInt() === 0;
+  const offline = offlineLogs.map((path) => ({ path, total: -1, usable: -1, topics: {} }));
+  return Writer.create()
     .appendInt32(0)
-    .appendInt16(0)
-    .appendArray([...offlineLogs], (each, name) =>
-      each.appendInt16(STORAGE_ERROR).appendString(name).appendArray([], () => undefined).appendInt64(-1n).appendInt64(-1n),
+    .appendInt16(disks === null ? DENIED : 0)
+    .appendArray([...offline, ...(disks ?? [])], (each, { path, total, usable, topics }) =>
+      each
+        .appendInt16(total < 0 ? STORAGE_ERROR : 0)
+        .appendString(path)
+        .appendArray(Object.entries<readonly number[]>(isForAll ? topics : {}), (topic, [name, sizes]) =>
+          topic.appendString(name).appendArray([...sizes.entries()], (partition, [index, size]) =>
+            partition.appendInt32(index).appendInt64(BigInt(size)).appendInt64(0n).appendBoolean(false),
+          ),
+        )
+        .appendInt64(BigInt(total))
+        .appendInt64(BigInt(usable)),
     )
     .appendTaggedFields();
+};
 
 const reassignments: Respond = ({ topics = {}, deniesReassignments = false }) =>
   Writer.create()
@@ -484,6 +499,7 @@ export const startKafkaNode = async (initial: KafkaState, tls?: TlsOptions) => {
     stopListening: (): void => void server.close(),
     metadataReads: (): number => requests.filter((key) => key === METADATA).length,
     reassignmentReads: (): number => requests.filter((key) => key === LIST_REASSIGNMENTS).length,
+    logDirReads: (): number => requests.filter((key) => key === DESCRIBE_LOG_DIRS).length,
     /** How many settings of topics were requested. */
     settingsReads: (): number => requests.filter((key) => key === DESCRIBE_CONFIGS).length,
   };

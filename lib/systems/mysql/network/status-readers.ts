@@ -5,6 +5,7 @@ import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/g
 import type { Variables } from '#lib/systems/galera/status.ts';
 
 import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
+import { COUNTERS_QUERY, LIMITS_QUERY, REFUSED } from '../usage.ts';
 import { createChannelReader } from './channel-reader.ts';
 import type { MysqlConnection } from './connection.ts';
 import { createErrorReader } from './group-errors.ts';
@@ -18,7 +19,7 @@ export type MysqlStatus = 'ping' | 'galera' | 'group-replication';
 
 const SETTINGS_MS: Ms = 3000;
 const COUNTER_MS: Ms = 10_000;
-const REFUSED = 'Connection_errors_max_connections';
+const LIMITS_MS: Ms = 60_000;
 
 /** Repeats the last result of a read until it is this old. */
 const atMostEvery = <Result>(ms: Ms, clock: Clock, read: () => Promise<Result>): (() => Promise<Result>) => {
@@ -32,11 +33,17 @@ const atMostEvery = <Result>(ms: Ms, clock: Clock, read: () => Promise<Result>):
 const variablesOf = async ({ rows }: MysqlConnection, query: string): Promise<Variables> =>
   new Map((await rows(query)).map(([name = '', value = '']) => [name, value]));
 
-const createCounterReader = (connection: MysqlConnection, clock: Clock): (() => Promise<number | null>) =>
-  atMostEvery(COUNTER_MS, clock, async () => {
-    const count = (await variablesOf(connection, `SHOW GLOBAL STATUS LIKE '${REFUSED}'`)).get(REFUSED);
-    return count === undefined ? null : Number(count);
+const createUsageReader = (connection: MysqlConnection, clock: Clock): (() => Promise<object>) => {
+  const settings = atMostEvery(LIMITS_MS, clock, () => variablesOf(connection, LIMITS_QUERY));
+  return atMostEvery(COUNTER_MS, clock, async () => {
+    const usage = new Map([...(await settings()), ...(await variablesOf(connection, COUNTERS_QUERY))]);
+    const refused = usage.get(REFUSED);
+    return {
+      usage: Object.fromEntries(usage),
+      refusedClients: refused === undefined ? null : Number(refused),
+    };
   });
+};
 
 /** How to read each kind of status over a new connection. */
 export const READERS: Readonly<
@@ -51,26 +58,26 @@ export const READERS: Readonly<
     const readChannels = await createChannelReader(connection, clock);
     const settings = atMostEvery(SETTINGS_MS, clock, () => variablesOf(connection, SETTINGS_QUERY));
     const channels = atMostEvery(SETTINGS_MS, clock, () => readChannels(() => hasGaleraSigns(connection)));
-    const readRefused = createCounterReader(connection, clock);
+    const readUsage = createUsageReader(connection, clock);
     return async () => {
       const variables = new Map([...(await settings()), ...(await variablesOf(connection, STATUS_QUERY))]);
       return {
         ...statusOf(variables, clock.mono()),
         channels: await channels(),
-        refusedClients: await readRefused(),
+        ...(await readUsage()),
       };
     };
   },
   'group-replication': async (connection, clock) => {
     const readChannels = await createChannelReader(connection, clock);
     const readError = createErrorReader(connection, clock);
-    const readRefused = createCounterReader(connection, clock);
+    const readUsage = createUsageReader(connection, clock);
     return async () => {
       const [server, members] = [await connection.rows(SERVER_QUERY), await connection.rows(MEMBERS_QUERY)];
       const channels = await readChannels(() => hasReplicaSigns(connection, server, members));
       const status = groupStatusOf(server, members, channels);
       const lastError = ['RECOVERING', 'ERROR'].includes(status.state) ? await readError() : null;
-      return { ...status, lastError, refusedClients: await readRefused() };
+      return { ...status, lastError, ...(await readUsage()) };
     };
   },
 };

@@ -56,7 +56,9 @@ export class Monitor {
     while (this.product === product) {
       const reloads = this.#reloads;
       const shown = await product.get<ClustersDto>('/api/clusters').catch(() => null);
-      for (const { at, verdict, quorum } of reloads === this.#reloads ? (shown?.clusters ?? []) : [])
+      // Scrape jobs are listed too.
+      const clusters = shown?.clusters.filter(({ system }) => system !== 'heartbeats') ?? [];
+      for (const { at, verdict, quorum } of reloads === this.#reloads ? clusters : [])
         this.verdicts.push({
           at: Date.parse(at),
           level: verdict.level,

@@ -15,8 +15,8 @@ export const NODE_EXPORTER = '/usr/bin/prometheus-node-exporter';
 const FIRST_SHARE = 0.6;
 export const FILL_MS: Ms = 240_000;
 const DISK_BYTES = 256 * MIB;
-/** ZooKeeper and Kafka take no more than a MiB at once. */
-const LARGEST_WRITE = 900_000;
+/** A write costs a client more than its bytes do, so it waits until this share of the limit is due. */
+const WRITE_SHARE = 0.005;
 
 type Usage = Awaited<ReturnType<NonNullable<Approach['usage']>>>;
 
@@ -28,7 +28,7 @@ const diskUsage = async ({ folder }: Member): Promise<Usage> => {
 const addBallast = ({ folder }: Member, bytes: number): Promise<void> =>
   appendFile(`${folder}/ballast`, Buffer.alloc(bytes));
 
-/** Uses more, up to a share of the limit. @returns the bytes that were lacking, at the member that lacked most */
+/** Uses more, up to a share of the limit. @returns how many bytes it has tried to write */
 const growTo = async (share: number, limit: Approach, members: readonly Member[]): Promise<number> => {
   const { usage = diskUsage, grow } = limit;
   const lacking = await Promise.all(
@@ -36,11 +36,11 @@ const growTo = async (share: number, limit: Approach, members: readonly Member[]
       const { used, allowed } = await usage(member);
       const bytes = Math.max(0, Math.ceil(share * allowed - used));
       if (grow === undefined) await addBallast(member, bytes);
-      return bytes;
+      return bytes < WRITE_SHARE * allowed ? 0 : Math.min(bytes, Math.ceil(2 * WRITE_SHARE * allowed));
     }),
   );
   const most = Math.max(...lacking);
-  if (most > 0) await grow?.(members, Math.min(most, LARGEST_WRITE));
+  if (most > 0) await grow?.(members, most);
   return most;
 };
 

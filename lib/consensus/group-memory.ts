@@ -60,7 +60,7 @@ export const createMemory = (
   ),
   consumers: createConsumerGroups(adapter === null ? 0 : fieldCurrentMs(adapter, 'consumerGroups')),
   elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
-  // A report of the read check that fails doubles the pause before the next one.
+  // A busy server may miss several reports of the read check.
   metrics: createMemberMetrics((endpoint) =>
     endpoint === CLIENT_ENDPOINT ? 4 * CLIENT_REPORT_MS : currentMs(adapter?.endpoints[endpoint]),
   ),

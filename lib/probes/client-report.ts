@@ -10,30 +10,46 @@ import type { Attempt } from './client-attempt.ts';
 const BUDGET_MS: Ms = 0.6 * CLIENT_CHECK.timeoutMs;
 const SHORTEST_MS: Ms = 500;
 const LONGEST_PAUSE_MS: Ms = 900_000;
+/** Checks don't come exactly on time. */
+const SLACK_MS: Ms = 1000;
+
+interface Asked {
+  readonly at: Ms;
+  /** In a row. */
+  readonly failures: number;
+  readonly report: ClientReport | null;
+}
 
 /** By cluster and server. */
-const asked = new LRUCache<string, { readonly at: Ms; readonly pauseMs: Ms }>({ max: 10_000 });
+const asked = new LRUCache<string, Asked>({ max: 10_000 });
+
+/** A busy server is late now and then, and that is when its limits matter. */
+const pauseAfter = (failures: number): Ms =>
+  Math.min(CLIENT_REPORT_MS * 2 ** Math.max(0, failures - 2), LONGEST_PAUSE_MS);
 
 /**
  * Now and then, asks a server for its limits over the connection of a read that has succeeded. That never fails the read, nor
- * makes it late. A server may log a failure or still work on the request, so each one doubles the pause.
+ * makes it late. A server may log a failure or still work on the request, so repeated failures double the pause.
  * @param beganAt when the read began to connect
  */
 export const reportIfDue = async (
   { target: { host, port }, clock, caller }: Pick<Attempt, 'target' | 'clock' | 'caller'>,
   beganAt: Ms,
-  ask: () => Promise<ClientReport>,
+  ask: (last: ClientReport | null) => Promise<ClientReport>,
 ): Promise<Pick<ClientResult, 'reported'>> => {
   const key = JSON.stringify([caller?.cluster, host, port]);
   const at = clock.mono();
-  const last = asked.get(key) ?? { at: -Infinity, pauseMs: CLIENT_REPORT_MS };
+  const last = asked.get(key) ?? { at: -Infinity, failures: 0, report: null };
   const leftMs = beganAt + BUDGET_MS - at;
-  if (at - last.at < last.pauseMs || leftMs < SHORTEST_MS) return {};
+  if (at - last.at < pauseAfter(last.failures) - SLACK_MS || leftMs < SHORTEST_MS) return {};
   const late = Promise.withResolvers<null>();
   const timer = setTimeout(() => late.resolve(null), leftMs);
-  const reported = await Promise.race([ask().catch(() => null), late.promise]);
+  const reported = await Promise.race([ask(last.report).catch(() => null), late.promise]);
   clearTimeout(timer);
-  const pauseMs = reported === null ? Math.min(2 * last.pauseMs, LONGEST_PAUSE_MS) : CLIENT_REPORT_MS;
-  asked.set(key, { at, pauseMs });
+  asked.set(key, {
+    at,
+    failures: reported === null ? last.failures + 1 : 0,
+    report: reported ?? last.report,
+  });
   return reported === null ? {} : { reported };
 };

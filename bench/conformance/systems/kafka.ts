@@ -104,7 +104,7 @@ export const secured: Secured = (secrets) => {
       isReported: true,
       holders: ['topic'],
       // The client writes to three partitions.
-      grow: (at, bytes) => ask('write', at, String(WRITE_MS), 'x'.repeat(Math.ceil(bytes / 3))),
+      grow: (at, bytes) => ask('write', at, String(3 * WRITE_MS), 'x'.repeat(Math.ceil(bytes / 3))),
     },
     // The active controller. Each broker leads one of the client's partitions.
     leads: async (member) =>

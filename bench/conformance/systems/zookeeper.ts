@@ -13,6 +13,7 @@ import type { Member } from '../../real/system.ts';
 const JARS = process.env.ZOOKEEPER_JARS ?? '/no/zookeeper/jars';
 const CLASSES = `${JARS}/*`;
 const SUPERUSER = `super:${createHash('sha1').update('super:super').digest('base64')}`;
+const LARGEST_NODE = 1_000_000;
 const idOf = ({ name }: Member): string => name.slice(1);
 const clientOf = ({ address }: Member): string => `${address}:2281`;
 /** `reconfig` requires a plain client port, too. */
@@ -58,7 +59,7 @@ export const secured: Secured = (secrets) => {
     limit: {
       resource: 'disk',
       holders: ['snapshots'],
-      grow: (at, bytes) => ask('write', at.slice(0, 1), 'x'.repeat(bytes)),
+      grow: (at, bytes) => ask('write', at.slice(0, 1), 'x'.repeat(Math.min(bytes, LARGEST_NODE))),
     },
     leads: async ({ address }) => {
       const socket = connect({ host: address, port: 2181, signal: AbortSignal.timeout(WRITE_MS) });

@@ -35,7 +35,7 @@ const ROOMY = { resource: 'disk', part: '/a', free: 900, allowed: 1000 };
 test('every 30 s, the read check asks a broker for its disks, but not for its partitions', async () => {
   const { readAt, logDirReads } = await start({ disks: [roomy], offlineLogs: ['/failed'] });
   assert.deepEqual(await readAt(0), { did: 'connect', reported: { limits: [ROOMY] } });
-  assert.deepEqual(await readAt(29), { did: 'connect' });
+  assert.deepEqual(await readAt(20), { did: 'connect' });
   await readAt(30);
   assert.equal(logDirReads(), 2);
 });
@@ -43,7 +43,8 @@ test('every 30 s, the read check asks a broker for its disks, but not for its pa
 test('the largest topic is named on a disk that is half full', async () => {
   const full = { path: '/b', total: 100, usable: 10, topics: { audit: [40], orders: [25, 20] } };
   const { readAt } = await start({ disks: [roomy, full] });
-  assert.deepEqual((await readAt(0))?.reported?.limits, [
+  await readAt(0);
+  assert.deepEqual((await readAt(30))?.reported?.limits, [
     { resource: 'disk', part: '/b', free: 10, allowed: 100 },
     ROOMY,
     { resource: 'disk', part: 'orders', holder: 'topic', held: 45 },
@@ -52,8 +53,9 @@ test('the largest topic is named on a disk that is half full', async () => {
 
 test('a broker that denies it passes the check, and is asked ever more rarely', async () => {
   const { readAt, logDirReads } = await start({ disks: null });
-  for (const seconds of [0, 30, 60, 120, 179]) assert.deepEqual(await readAt(seconds), { did: 'connect' });
-  assert.equal(logDirReads(), 2);
+  for (const seconds of [0, 30, 60, 90, 120, 150, 180, 210])
+    assert.deepEqual(await readAt(seconds), { did: 'connect' });
+  assert.equal(logDirReads(), 4);
 });
 
 test('a topic with one replica is a risk, unless it is exempt or there is only one broker', () => {

@@ -44,7 +44,7 @@ const describeAll = (library: Library) =>
     library.describeLogDirsV4.parseResponse,
   );
 
-const largestTopicOf = ({ results }: LogDirs, logDir: string): LimitSeen[] =>
+const largestTopicOf = ({ results }: LogDirs, logDir: string | undefined): LimitSeen[] =>
   (results.find((each) => each.logDir === logDir)?.topics ?? [])
     .map(({ name, partitions }) => ({
       resource: 'disk' as const,
@@ -55,9 +55,23 @@ const largestTopicOf = ({ results }: LogDirs, logDir: string): LimitSeen[] =>
     .sort((a, b) => b.held - a.held)
     .slice(0, 1);
 
-/** The disks of a broker, and the largest topic on the fullest one. @throws if the broker doesn't tell */
-export const diskLimitsOf = async (library: Library, call: Call): Promise<LimitSeen[]> => {
-  const { errorCode, results } = await call(library.describeLogDirsV4.api, []);
+const isWorthExplaining = (limit: LimitSeen): boolean =>
+  'free' in limit && limit.free <= (1 - EXPLAINED_SHARE) * (limit.allowed ?? 0);
+
+/**
+ * The disks of a broker, and the largest topic on the fullest one.
+ * @param before what it reported last
+ * @throws if the broker doesn't tell
+ */
+export const diskLimitsOf = async (
+  library: Library,
+  call: Call,
+  before: readonly LimitSeen[],
+): Promise<LimitSeen[]> => {
+  const response = await (before.some(isWorthExplaining)
+    ? call(describeAll(library))
+    : call(library.describeLogDirsV4.api, []));
+  const { errorCode, results } = response;
   if (errorCode !== 0) throw new Error(`DescribeLogDirs: error ${errorCode}`);
   // A directory that has failed has the size -1.
   const disks = results
@@ -69,7 +83,5 @@ export const diskLimitsOf = async (library: Library, call: Call): Promise<LimitS
       allowed: Number(totalBytes),
     }))
     .sort((a, b) => a.free / a.allowed - b.free / b.allowed);
-  const [fullest] = disks;
-  if (fullest === undefined || 1 - fullest.free / fullest.allowed < EXPLAINED_SHARE) return disks;
-  return [...disks, ...largestTopicOf(await call(describeAll(library)), fullest.part)];
+  return [...disks, ...largestTopicOf(response, disks[0]?.part)];
 };

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { API } from '@platformatic/kafka';
 
-import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { ClientReport, ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { reportIfDue } from '#lib/probes/client-report.ts';
@@ -166,7 +166,9 @@ const write: ClientRequest = async (attempt) => {
 const read: ClientRequest = async (attempt) => {
   const began = attempt.clock.mono();
   const { library, call, isBroker } = await open(attempt);
-  const ask = async () => ({ limits: isBroker ? await diskLimitsOf(library, call) : [] });
+  const ask = async (last: ClientReport | null) => ({
+    limits: isBroker ? await diskLimitsOf(library, call, last?.limits ?? []) : [],
+  });
   return { did: 'connect', ...(await reportIfDue(attempt, began, ask)) };
 };
 

@@ -17,6 +17,9 @@ export const FILL_MS: Ms = 240_000;
 const DISK_BYTES = 256 * MIB;
 /** A write costs a client more than its bytes do, so it waits until this share of the limit is due. */
 const WRITE_SHARE = 0.005;
+const MAX_LAG = 0.02;
+/** A file that fills the disks of all members. */
+export const BALLAST: Approach = { resource: 'disk' };
 
 type Usage = Awaited<ReturnType<NonNullable<Approach['usage']>>>;
 
@@ -52,16 +55,20 @@ export const useFirstShare = async (limit: Approach, members: readonly Member[])
   }
   for (const member of members) {
     resizeDisk(member, Math.max(DISK_BYTES, (await diskUsage(member)).used / FIRST_SHARE));
-    await growTo(FIRST_SHARE, { resource: 'disk' }, [member]);
+    await growTo(FIRST_SHARE, BALLAST, [member]);
   }
 };
 
 /** Uses the rest steadily, and then whatever is freed. @returns a function that ends it */
-export const approach = (limit: Approach, members: readonly Member[]): (() => Promise<void>) => {
+export const approach = (limit: Approach, members: readonly Member[]): (() => Promise<unknown>) => {
   const from = Date.now();
   const share = (): number =>
     Math.min(1.05, FIRST_SHARE + ((1 - FIRST_SHARE) * (Date.now() - from)) / FILL_MS);
-  return repeat(() => growTo(share(), limit, members));
+  const stops = [repeat(() => growTo(share(), limit, members))];
+  // On a busy machine, a client falls behind and later catches up, which is no steady growth.
+  if (limit.usage === undefined && limit.grow !== undefined)
+    stops.push(repeat(() => growTo(share() - MAX_LAG, BALLAST, members)));
+  return () => Promise.all(stops.map((stop) => stop()));
 };
 
 /** Starts a node exporter on a member's host. All hosts share their mounts, so its job keeps only the member's. @returns that job */

@@ -2,9 +2,8 @@ import type { Ms } from '#lib/model/time.ts';
 import type { RisksDto } from '#lib/risks/api/schema.ts';
 
 import { eventually } from '../harness/wait.ts';
-import type { Approach } from '../real/secured-system.ts';
 
-import { approach, FILL_MS, startExporter, useFirstShare } from './approach.ts';
+import { approach, BALLAST, FILL_MS, startExporter, useFirstShare } from './approach.ts';
 import { withLimit } from './limit-outcome.ts';
 import { isHealthy, outcomeOf } from './outcome.ts';
 import type { Finding } from './outcome.ts';
@@ -20,7 +19,6 @@ export const LIMIT_FAULT = {
     'Within four minutes, the last 40 % of a limit are used: the quota of etcd, the memory of Redis, and otherwise a disk. A warning or a page must come before the first failed write. After the failure, the cause must name the limit, and the next step must be no restart.',
 } as const;
 
-const DISKS: Approach = { resource: 'disk' };
 /** Some systems work for a while in files that they have allocated before. */
 const LONGEST_MS: Ms = FILL_MS + 90_000;
 /** A write that fails this early has timed out on a busy machine. No system keeps a fifth of its limit free. */
@@ -34,7 +32,7 @@ const LOOK_MS: Ms = 2000;
 export const runLimitTrial = async (cluster: Cluster): Promise<Trial> => {
   const { operator } = cluster;
   const { system, writes, members } = operator;
-  const { limit = DISKS } = system;
+  const { limit = BALLAST } = system;
   await operator.awaitWrites();
   await limit.prepare?.(members, async () => {
     await Promise.all(members.map((member) => operator.shutDown(member)));
@@ -48,7 +46,7 @@ export const runLimitTrial = async (cluster: Cluster): Promise<Trial> => {
   const watchers: Watcher[] = [];
   const scene: Scene = { ...cluster, watchers, stops: [] };
   const began = Date.now();
-  let stop: (() => Promise<void>) | undefined;
+  let stop: (() => Promise<unknown>) | undefined;
   try {
     for (const name of ['with', 'without'] as const)
       watchers.push(await cluster.watch(name, { keys: limit.keys, scrapeConfigs }));

@@ -3,9 +3,9 @@ import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { limitStep, resourceName } from '#lib/consensus/findings/limits.ts';
 import { message } from '#lib/messages/message.ts';
 import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
+import { roughSpan, usedPercent } from '#lib/model/risks/figures.ts';
 import { LIMIT_WARNINGS, RESOURCES } from '#lib/model/risks/limit.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
-import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -16,7 +16,6 @@ import { FULL_SHARE } from './tracked-limit.ts';
 
 /** A limit that is further away is no risk yet. */
 const HORIZON_MS: Ms = 30 * 86_400_000;
-const NAMED_NODES = 3;
 
 export const idOf = ({ reading }: Limit): string => fingerprint(reading.labels);
 
@@ -39,33 +38,30 @@ export const warningsOf = ({ reading: { source, labels }, rule }: Limit): Risk['
 export const hasLabels = (labels: Labels, wanted: Labels): boolean =>
   Object.entries(wanted).every(([name, value]) => (labels[name] ?? '') === value);
 
-/** Two digits would claim more than a forecast knows. */
-const rounded = (ms: Ms): Ms => {
-  const unit = [86_400_000, 3_600_000, 60_000].find((each) => ms >= 1.5 * each) ?? 10_000;
-  return Math.max(unit, Math.round(ms / unit) * unit);
-};
-
 const titleOf = ({ reading, usedShare, forecast }: Limit, subject: string, now: Ms): Text => {
   const about = { subject, resource: resourceName(reading.labels) };
   const leftMs = (forecast?.fullAt ?? Infinity) - now;
   if (reading.source.has === 'expiry')
     return leftMs > 0
-      ? message('limit.expires', { ...about, leftMs: rounded(leftMs) })
+      ? message('limit.expires', { ...about, leftMs: roughSpan(leftMs) })
       : message('limit.expired', about);
   if (usedShare >= FULL_SHARE) return message('limit.full', about);
-  const percent = Math.floor(100 * usedShare);
+  const percent = usedPercent({ usedShare });
   if (forecast === null || leftMs > HORIZON_MS) return message('limit.near', { ...about, percent });
   return message(forecast.isConfirmed ? 'limit.runs-out' : 'limit.may-run-out', {
     ...about,
-    leftMs: rounded(leftMs),
+    leftMs: roughSpan(leftMs),
   });
 };
 
-/** A machine with many nodes goes by its own name. */
-const subjectOf = ({ reading: { source, labels }, nodes }: Limit): string => {
+/** A machine goes by its only member, or else by its own name. Its exporter and its checks are nodes, too. */
+const subjectOf = ({ reading: { source, labels }, nodes }: Limit, topology: Topology): string => {
   if (source.of === 'member') return labels.node ?? labels.cluster ?? '';
-  if (nodes.length > 0 && nodes.length <= NAMED_NODES) return listed(nodes, NAMED_NODES);
-  return labels.host ?? labels.instance ?? labels.node ?? labels.namespace ?? '';
+  const [member, other] = nodes.filter((node) =>
+    nodeClusters(topology, { node }).some((id) => topology.clusters.get(id)?.system !== 'heartbeats'),
+  );
+  if (member !== undefined && other === undefined) return member;
+  return labels.host ?? labels.instance ?? labels.node ?? nodes[0] ?? labels.namespace ?? '';
 };
 
 /** Describes a limit as a risk. */
@@ -77,7 +73,7 @@ export const riskOfLimit = (limit: Limit, topology: Topology, now: Ms): Risk => 
       ? [cluster]
       : [...new Set(nodes.flatMap((node) => nodeClusters(topology, { node })))];
   const [system = '', other] = new Set(clusters.map((id) => topology.clusters.get(id)?.system));
-  const subject = subjectOf(limit);
+  const subject = subjectOf(limit, topology);
   return {
     id: idOf(limit),
     kind: 'limit',

@@ -41,8 +41,9 @@ export const isAbout = (limit: Limit, labels: Labels): boolean => {
 /** Smaller is more urgent. */
 const urgencyOf = ({ acceptance, severity, limit }: ListedRisk): number[] => [
   Number(acceptance !== null),
-  WORST_FIRST.indexOf(severity),
+  Number(severity !== 'critical'),
   limit?.forecast?.fullAt ?? Number.MAX_SAFE_INTEGER,
+  WORST_FIRST.indexOf(severity),
   -(limit?.usedShare ?? -1),
 ];
 
@@ -66,7 +67,8 @@ export const listRisks = (
   now: Ms,
 ): ListedRisk[] => {
   const firing = Map.groupBy(
-    projection.alerts.values().filter(({ state }) => state !== 'pending'),
+    // An alert keeps firing for a moment after the repair.
+    projection.alerts.values().filter(({ state, keptSince }) => state !== 'pending' && keptSince == null),
     ({ rule }) => rule,
   );
   const accepted = new Map(

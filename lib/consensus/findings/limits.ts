@@ -19,13 +19,22 @@ export const limitStep = ({ resource, holder }: NamedLimit, nodes: string, syste
     ? { code: `next.limit.${resource}`, params: { nodes, system } }
     : { code: `next.holder.${holder.kind}`, params: { nodes, system, name: holder.name } };
 
+/** A member that has failed at its limit may start again, and then be unable to follow. */
+const isStillUnwell = (before: Facts['before'], node: string): boolean => {
+  const own =
+    before?.findings?.filter(({ subjects, effect }) => effect !== 'none' && subjects.includes(node)) ?? [];
+  return own.length > 1 && own.some(({ kind }) => kind === 'limit-reached');
+};
+
 /** Whether a member has stopped, or its work has. A limit through which it keeps working explains nothing. */
-const isFailing = ({ liveness, known, clients, view, before }: Facts, node: string): boolean => {
+const isFailing = ({ liveness, known, clients, view, before, uncounted }: Facts, node: string): boolean => {
   const { state, withheld } = liveness(node);
   if ((state === 'down' || state === 'suspect') && !withheld) return true;
   const { databaseState, storageError } = known?.(node) ?? {};
   const leader = view?.leader.node ?? before?.leader?.node;
   return (
+    isStillUnwell(before, node) ||
+    ['stuck', 'behind'].includes(uncounted?.get(node) ?? '') ||
     databaseState != null ||
     storageError != null ||
     clients?.failing.has(node) === true ||

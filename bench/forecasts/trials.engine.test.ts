@@ -3,13 +3,18 @@ import { test } from 'node:test';
 
 import { Random } from '../random.ts';
 import { DAY, fillingDisk, HOUR, MINUTE } from './disks.ts';
+import type { Disk } from './disks.ts';
 import { alarmsOver, errorAtTenth } from './trials.ts';
 import { mixin, quorate } from './watchers.ts';
 
+const NONE = { warnings: [], pages: [] };
 const seeded = new Random(1);
 const random = () => seeded.next();
-const noisy = (disk) => (at) => disk(at) + 0.004 * (random() - 0.5);
-const ramp = (at, lengthMs) => Math.min(1, Math.max(0, at / lengthMs));
+const noisy =
+  (disk: Disk): Disk =>
+  (at) =>
+    disk(at) + 0.004 * (random() - 0.5);
+const ramp = (at: number, lengthMs: number) => Math.min(1, Math.max(0, at / lengthMs));
 
 test('steady growth is forecast within a quarter once a tenth of the time has passed', () => {
   for (let i = 0; i < 10; i += 1)
@@ -19,9 +24,12 @@ test('steady growth is forecast within a quarter once a tenth of the time has pa
 test('a disk that fills is warned about once, paged once, and earlier than by the mixin', () => {
   for (const takesMs of [20 * MINUTE, 5 * HOUR, 3 * DAY]) {
     const disk = noisy((at) => 0.4 + 0.6 * ramp(at - DAY, takesMs));
-    const [ours, theirs] = alarmsOver(disk, DAY + takesMs, [quorate(), mixin()]);
+    const [ours = NONE, theirs = NONE] = alarmsOver(disk, DAY + takesMs, [quorate(), mixin()]);
     assert.deepEqual([ours.warnings.length, ours.pages.length], [1, 1], `${takesMs} ms`);
-    assert.ok(ours.warnings[0] < (theirs.warnings[0] ?? Infinity), `${ours.warnings} and ${theirs.warnings}`);
+    assert.ok(
+      Number(ours.warnings[0]) < (theirs.warnings[0] ?? Infinity),
+      `${ours.warnings} and ${theirs.warnings}`,
+    );
   }
 });
 
@@ -44,11 +52,11 @@ test('a backup that doesn’t stop at its usual size pages, and so does a disk t
       0.5 +
       (at > 3 * DAY ? (0.25 * (at - 3 * DAY)) / HOUR : at % DAY < HOUR ? (0.25 * (at % DAY)) / HOUR : 0),
   );
-  const [runaway] = alarmsOver(backup, 3 * DAY + 2 * HOUR, [quorate()]);
+  const [runaway = NONE] = alarmsOver(backup, 3 * DAY + 2 * HOUR, [quorate()]);
   assert.equal(runaway.pages.length, 1);
-  assert.ok(runaway.pages[0] > 3 * DAY && runaway.pages[0] < 3 * DAY + 100 * MINUTE);
+  assert.ok(Number(runaway.pages[0]) > 3 * DAY && Number(runaway.pages[0]) < 3 * DAY + 100 * MINUTE);
 
-  const [again] = alarmsOver(
+  const [again = NONE] = alarmsOver(
     noisy((at) => 0.5 + (0.45 * (at % (2 * HOUR))) / (2 * HOUR)),
     6 * HOUR,
     [quorate()],

@@ -3,39 +3,40 @@ import { test } from 'node:test';
 
 import { seriesOf } from './limits.ts';
 import { fileSystem, GB, START, topologyOf, watched } from './testdata/watched.ts';
+import type { Scrape } from './testdata/watched.ts';
 
 const DB = topologyOf({ db: { members: { 'db-1': {}, 'db-2': {}, 'db-3': {} } } });
 const DATA = 'job="node", instance="db-1:9100", device="/dev/sdb", fstype="ext4", mountpoint="/data"';
 const ROOT = 'job="node", instance="db-1:9100", device="/dev/sda", fstype="ext4", mountpoint="/"';
-const own = (resource, free, allowed, more = '') => ({
+const own = (resource: string, free: number, allowed: number | null, more = '') => ({
   [`quorate_limit_free{cluster="db", node="db-1", resource="${resource}"${more}}`]: free,
-  ...(allowed && {
+  ...(allowed !== null && {
     [`quorate_limit_allowed{cluster="db", node="db-1", resource="${resource}"${more}}`]: allowed,
   }),
 });
-const timesLeft = (world) =>
+const timesLeft = (world: ReturnType<typeof watched>) =>
   seriesOf(world.limits(), world.now()).filter(
     ({ labels }) => labels.__name__ === 'quorate_limit_time_left_seconds',
   );
-const named = (world) =>
+const named = (world: ReturnType<typeof watched>) =>
   world.limits().map(({ reading: { source, labels } }) => `${source.of} ${labels.part ?? labels.resource}`);
 
 test('a host’s disk that fills is forecast, joined to its member, and explained by what holds it', () => {
   const world = watched(DB);
-  const filling = (minute) => ({
+  const filling = (minute: number) => ({
     ...fileSystem(DATA, 0.5 + minute / 100),
     'quorate_limit_held{cluster="db", node="db-1", resource="disk", holder="free-pages"}': 41 * GB,
   });
   world.run(5, filling);
   assert.match(
-    world.texts()[0],
+    world.texts()[0] ?? '',
     /^At this rate, db-1 runs out of disk space \(\/data\) in about 45 min\. 41 GiB of/,
   );
-  assert.deepEqual(world.list()[0].clusters, ['db']);
+  assert.deepEqual(world.list()[0]?.clusters, ['db']);
   assert.deepEqual(timesLeft(world), []);
   world.run(26, filling);
-  assert.match(world.texts()[0], /^db-1 runs out of disk space \(\/data\) in about 19 min\./);
-  assert.equal(Math.round(timesLeft(world)[0].value / 60), 19);
+  assert.match(world.texts()[0] ?? '', /^db-1 runs out of disk space \(\/data\) in about 19 min\./);
+  assert.equal(Math.round(Number(timesLeft(world)[0]?.value) / 60), 19);
   assert.deepEqual(world.reached(), []);
   world.run(18.5, filling);
   assert.deepEqual(world.reached(), [
@@ -59,7 +60,7 @@ test('a file system that has always been full neither pages nor explains a failu
   const world = watched(DB);
   world.run(10, () => fileSystem(DATA, 1));
   assert.deepEqual([timesLeft(world), world.reached()], [[], []]);
-  assert.match(world.texts()[0], /^db-1 has run out of disk space/);
+  assert.match(world.texts()[0] ?? '', /^db-1 has run out of disk space/);
 });
 
 test('a member that dies between two readings has still reached its limit', () => {
@@ -70,23 +71,24 @@ test('a member that dies between two readings has still reached its limit', () =
 });
 
 test('after a restart, the forecast and the nightly peaks are known at once', () => {
-  const backup = (minute) => fileSystem(DATA, 0.55 + (minute % 1440 < 60 ? (0.3 * (minute % 1440)) / 60 : 0));
+  const backup = (minute: number) =>
+    fileSystem(DATA, 0.55 + (minute % 1440 < 60 ? (0.3 * (minute % 1440)) / 60 : 0));
   const [knowing, filling] = [watched(DB), watched(DB)];
   knowing.run(2 * 1440 - 10, backup, 300_000);
   knowing.restart();
   knowing.run(69, backup);
   assert.deepEqual(knowing.texts(), []);
 
-  const steady = (minute) => fileSystem(DATA, 0.6 + minute / 2400);
+  const steady = (minute: number) => fileSystem(DATA, 0.6 + minute / 2400);
   filling.run(360, steady, 60_000);
   filling.restart();
   filling.run(0.25, steady);
-  assert.equal(Math.round(timesLeft(filling)[0].value / 3600), 10);
+  assert.equal(Math.round(Number(timesLeft(filling)[0]?.value) / 3600), 10);
 });
 
 test('images, the system’s own mounts, and read-only file systems are no limits', () => {
   const world = watched(DB);
-  const at = (mountpoint, fstype, device = fstype) =>
+  const at = (mountpoint: string, fstype: string, device = fstype) =>
     `instance="h:9100", device="${device}", fstype="${fstype}", mountpoint="${mountpoint}"`;
   world.run(0.25, () => ({
     ...fileSystem(at('/snap/core/1', 'squashfs'), 1),
@@ -105,7 +107,7 @@ test('images, the system’s own mounts, and read-only file systems are no limit
 
 test('a disk that a member reports is not also a limit of its host', () => {
   const hosts = { ...fileSystem(DATA, 0.92), ...fileSystem(ROOT, 0.93) };
-  const seenWith = (member) => {
+  const seenWith = (member: Scrape) => {
     const world = watched(DB);
     world.run(0.25, () => ({ ...hosts, ...member }));
     return world;
@@ -117,7 +119,7 @@ test('a disk that a member reports is not also a limit of its host', () => {
   assert.deepEqual(named(seenWith(own('disk', 400 * GB, 500 * GB))).length, 3);
   const sizeless = seenWith(own('disk', 7.9 * GB, null));
   assert.deepEqual(named(sizeless), ['member disk', 'host /']);
-  assert.match(sizeless.texts()[1], /^db-1 has used 92% of its disk space\./);
+  assert.match(sizeless.texts()[1] ?? '', /^db-1 has used 92% of its disk space\./);
 });
 
 test('a volume belongs to the pod that its claim is named after, in its namespace', () => {
@@ -127,7 +129,8 @@ test('a volume belongs to the pod that its claim is named after, in its namespac
       blog: { members: { b: { pod: 'pg-1', namespace: 'blog' }, c: { pod: 'old-pg-1', namespace: 'shop' } } },
     }),
   );
-  const claim = (kubelet) => `{instance="${kubelet}", namespace="shop", persistentvolumeclaim="data-pg-1"}`;
+  const claim = (kubelet: string) =>
+    `{instance="${kubelet}", namespace="shop", persistentvolumeclaim="data-pg-1"}`;
   world.run(3, (minute) => ({
     [`kubelet_volume_stats_capacity_bytes${claim(minute < 2 ? 'k1' : 'k2')}`]: 100 * GB,
     [`kubelet_volume_stats_available_bytes${claim(minute < 2 ? 'k1' : 'k2')}`]: (20 - minute) * GB,
@@ -136,12 +139,12 @@ test('a volume belongs to the pod that its claim is named after, in its namespac
     world.limits().map(({ nodes }) => nodes),
     [['a']],
   );
-  assert.match(world.texts()[0], /a runs out of disk space \(data-pg-1\) in about 17 min/);
+  assert.match(world.texts()[0] ?? '', /a runs out of disk space \(data-pg-1\) in about 17 min/);
 });
 
 test('a cache that evicts is no limit, and a Redis that refuses writes is warned about by its own rule', () => {
   const world = watched();
-  const redis = (instance, policy, max) => ({
+  const redis = (instance: string, policy: string, max: number) => ({
     [`redis_memory_used_bytes{job="r", instance="${instance}"}`]: 99,
     [`redis_memory_max_bytes{job="r", instance="${instance}"}`]: max,
     [`redis_instance_info{job="r", instance="${instance}", maxmemory_policy="${policy}"}`]: 1,
@@ -174,7 +177,7 @@ test('clients that connect after a start are no trend, but a leak that goes on i
 });
 
 test('a certificate that is renewed in time never has a time left, and one that isn’t does', () => {
-  const expiring = (expiry) => {
+  const expiring = (expiry: (minute: number) => number) => {
     const world = watched(DB);
     const seen = [];
     for (let minute = 0; minute < 170; minute += 1) {
@@ -200,4 +203,16 @@ test('a certificate that is renewed in time never has a time left, and one that 
     'it had expired before, and its clients evidently don’t mind',
   );
   assert.equal(expiring(() => 180)[0], 26);
+});
+
+test('a limit of the whole cluster outlasts the change of the member that reports it', () => {
+  const world = watched(DB);
+  world.run(1, () => own('shards', 5, 100));
+  world.run(7, () => ({}));
+  assert.deepEqual(
+    world.limits().map(({ nodes }) => nodes.length),
+    [3],
+  );
+  world.run(2, () => ({}));
+  assert.deepEqual(world.limits(), []);
 });

@@ -40,6 +40,8 @@ const LOADS = 50;
 const URGENT_SHARE = 0.5;
 /** For how long a limit that is no longer reported may still explain a failure. */
 const KEPT_MS: Ms = 600_000;
+/** A volume moves with its pod, and a cluster's limit to its next leader. Its alert must not resolve meanwhile. */
+const MOVING_MS: Ms = 180_000;
 /** A host has several file systems. One that was full long before a member failed is probably not the member's. */
 const RECENT_MS: Ms = 3_600_000;
 
@@ -107,6 +109,12 @@ export const createLimits = (samples: Samples) => {
         return { ...outlook, reading, history, nodes, holder, rule: ruleOf(reading, topology) };
       });
       for (const limit of current) known.set(limit.reading.key, limit);
+      const isMoving = ({ reading: { key, source, labels } }: Limit): boolean => {
+        const unseenMs = now - (tracked.get(key)?.seenAt ?? now);
+        const canMove = source.of === 'volume' || RESOURCES[labels.resource].isOfCluster === true;
+        return canMove && unseenMs > 0 && unseenMs <= MOVING_MS;
+      };
+      current = [...current, ...known.values().filter(isMoving)];
     },
     current: (): readonly Limit[] => current,
     /** The limits that would explain the failure of a node. */

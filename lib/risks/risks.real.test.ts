@@ -4,12 +4,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
 import { notifyAtOnce } from '../../bench/conformance/notices.ts';
 import { startProduct } from '../../bench/harness/product.ts';
 import { startReceiver } from '../../bench/harness/receiver.ts';
 import { eventually } from '../../bench/harness/wait.ts';
+import type { RisksDto } from './api/schema.ts';
 
 const FILLS_MS = 240_000;
 
@@ -41,11 +43,11 @@ test(
         body.alerts.map(({ labels, status }) => `${labels.alertname} ${status}`),
       );
     const firing = async () =>
-      (await product.get('/api/alerts')).alerts.filter(({ state }) => state !== 'pending');
+      (await product.get<AlertsDto>('/api/alerts')).alerts.filter(({ state }) => state !== 'pending');
 
     await eventually('it pages', () => sent().length > 0, FILLS_MS);
     assert.match(
-      receiver.received[0].body.alerts[0].annotations.summary,
+      receiver.received[0]?.body.alerts[0]?.annotations.summary ?? '',
       /runs out of disk space \(\/\) in about/,
     );
     await eventually('the warnings fire behind it', async () => (await firing()).length === 3, FILLS_MS);
@@ -53,7 +55,7 @@ test(
     product = await startProduct({ dataDir, config });
     await eventually(
       'it is full',
-      async () => /has run out/.test((await product.get('/api/risks')).risks[0]?.title.text),
+      async () => /has run out/.test((await product.get<RisksDto>('/api/risks')).risks[0]?.title.text ?? ''),
       FILLS_MS,
     );
     isFreed = true;

@@ -5,9 +5,9 @@ import { MEMBER_RISKS } from '#lib/model/risks/standing.ts';
 
 import { topologyOf, watched } from './testdata/watched.ts';
 
-const placed = (label, ...places) =>
+const placed = (label: string, ...places: string[]) =>
   Object.fromEntries(places.map((place, i) => [`n${i + 1}`, { [label]: place }]));
-const titlesOf = (cluster) =>
+const titlesOf = (cluster: Parameters<typeof topologyOf>[0][string]) =>
   watched(topologyOf({ kv: cluster }))
     .texts()
     .map((text) => text.split(/(?<=\.) /)[0]);
@@ -42,7 +42,7 @@ test('an even number of voters is a risk only where a majority decides', () => {
 test('mixed versions are a risk after two days, and an upgrade is none', () => {
   const world = watched(topologyOf({ kv: SPREAD }));
   const versions =
-    (...all) =>
+    (...all: string[]) =>
     () =>
       Object.fromEntries(
         all.map((version, i) => [
@@ -54,7 +54,7 @@ test('mixed versions are a risk after two days, and an upgrade is none', () => {
   world.run(1440, versions('1.1', '1.0', '1.0'), 600_000);
   assert.deepEqual(world.texts(), []);
   world.run(1500, versions('1.1', '1.0', '1.0'), 600_000);
-  assert.match(world.texts()[0], /^kv has run mixed versions for more than two days: 1\.0, 1\.1\./);
+  assert.match(world.texts()[0] ?? '', /^kv has run mixed versions for more than two days: 1\.0, 1\.1\./);
 });
 
 test('each risk that members report has its three sentences', () => {

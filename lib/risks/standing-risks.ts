@@ -32,6 +32,8 @@ interface Found {
   readonly kind: string;
   readonly nodes: readonly NodeId[];
   readonly params?: Text['params'];
+  /** A warning that says the same, which accepting the risk mutes. */
+  readonly alert?: string;
 }
 
 const NAMED_NODES = 5;
@@ -96,7 +98,7 @@ const mixedVersions = ({ versions, earlierVersions }: Known): Found[] => {
 
 const clocks = ({ cluster, skewed }: Known): Found[] => {
   const nodes = cluster.members.map(({ node }) => node).filter((node) => skewed.has(node));
-  return nodes.length === 0 ? [] : [{ kind: 'clocks', nodes }];
+  return nodes.length === 0 ? [] : [{ kind: 'clocks', nodes, alert: 'MemberClockSkewed' }];
 };
 
 const reported = ({ risks }: Known): Found[] =>
@@ -108,7 +110,7 @@ const reported = ({ risks }: Known): Found[] =>
 /** In the order in which they are listed. */
 const CHECKS = [onePlace, singleMember, reported, clocks, mixedVersions, evenVoters];
 
-const riskOf = ({ id: cluster, system }: ClusterStatus, { kind, nodes, params }: Found): Risk => {
+const riskOf = ({ id: cluster, system }: ClusterStatus, { kind, nodes, params, alert }: Found): Risk => {
   const all = { cluster, system, nodes: listed(nodes, NAMED_NODES), count: nodes.length, ...params };
   const labels = { cluster, risk: kind };
   return {
@@ -120,7 +122,7 @@ const riskOf = ({ id: cluster, system }: ClusterStatus, { kind, nodes, params }:
     why: { code: `why.risk.${kind}`, params: all },
     next: { code: `next.risk.${kind}`, params: all },
     limit: null,
-    warnings: { names: [], labels },
+    warnings: alert === undefined ? { names: [], labels } : { names: [alert], labels: { cluster } },
   };
 };
 

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { evaluateAll } from '#lib/consensus/readings/rules.ts';
+import type { JsonValue, Scope } from '#lib/consensus/readings/rules.ts';
+import { limitsIn } from '#lib/model/clusters/reading.ts';
 
 import { cockroachdb } from './cockroachdb/cockroachdb.ts';
 import { elasticsearch } from './elasticsearch/elasticsearch.ts';
@@ -11,17 +14,23 @@ import { rabbitmq } from './rabbitmq/rabbitmq.ts';
 import { statusReader } from './rabbitmq/status.ts';
 import { vault } from './vault/vault.ts';
 
+type Fields = Scope['fields'];
+
 const GB = 2 ** 30;
-const read = (system, endpoint, value, known = {}) =>
-  evaluateAll(system.fields[endpoint], { kind: 'json', value }, 'n1', known);
-const samplesOf = (values) =>
+const read = (
+  system: Pick<Adapter<string>, 'fields'>,
+  endpoint: string,
+  value: JsonValue,
+  known: Fields = {},
+) => evaluateAll(system.fields[endpoint] ?? {}, { kind: 'json', value }, 'n1', known);
+const samplesOf = (values: Record<string, number>) =>
   Object.entries(values).map(([name, value]) => ({ labels: { __name__: name }, value }));
-const brief = ({ limits }) =>
-  (limits ?? []).map(({ resource, part, free, allowed }) => [resource, part, free, allowed]);
+const brief = ({ limits }: Fields) =>
+  limitsIn(limits).map((each) => ('free' in each ? [each.resource, each.part, each.free, each.allowed] : []));
 
 test('a search node’s disk ends at the flood stage, however that is set', () => {
-  const freeWith = (settings, total = 1000 * GB) => {
-    const flat = (layer = {}) =>
+  const freeWith = (settings: Record<string, Record<string, string>>, total = 1000 * GB) => {
+    const flat = (layer: Record<string, string> = {}) =>
       Object.fromEntries(
         Object.entries(layer).map(([name, value]) => [`cluster.routing.allocation.disk.${name}`, value]),
       );
@@ -45,7 +54,8 @@ test('a search node’s disk ends at the flood stage, however that is set', () =
 
 test('only the master tells how many shards are left', () => {
   const known = { shardsPerNode: '1000', openShards: 2900, frozenNodes: 0, awayNodes: 0 };
-  const as = (role) => brief(read(elasticsearch, 'health', { number_of_data_nodes: 3 }, { ...known, role }));
+  const as = (role: string) =>
+    brief(read(elasticsearch, 'health', { number_of_data_nodes: 3 }, { ...known, role }));
   assert.deepEqual([as('leader'), as('follower')], [[['shards', '', 100, 3000]], []]);
 });
 
@@ -64,7 +74,7 @@ test('RabbitMQ’s disk and memory end at their watermarks', () => {
 });
 
 test('NATS names its largest stream, and one replica is a risk only in a cluster', () => {
-  const stream = (name, bytes, replicas) => ({
+  const stream = (name: string, bytes: number, replicas: number) => ({
     name,
     state: { bytes },
     config: { storage: 'file', num_replicas: replicas },
@@ -87,18 +97,17 @@ test('NATS names its largest stream, and one replica is a risk only in a cluster
 });
 
 test('an oplog has a window only once it has dropped entries, and the slowest secondary uses it', () => {
-  const at = (seconds) => String(BigInt(seconds) << 32n);
+  const at = (seconds: number) => String(BigInt(seconds) << 32n);
   const members = [1, 2, 2, 8].map((state, i) => ({
     state,
-    optimeDate: [9_000_000, 8_990_000, 8_000_000, 0][i],
+    optimeDate: [9_000_000, 8_990_000, 8_000_000, 0][i] ?? 0,
   }));
   const known = {
-    role: 'leader',
     writtenAt: 9_000_000,
     ...read(mongodb, 'status', { members }),
     limits: null,
   };
-  const usage = (oldest, before) =>
+  const usage = (oldest: number, before: Fields) =>
     read(
       mongodb,
       'usage',
@@ -111,14 +120,14 @@ test('an oplog has a window only once it has dropped entries, and the slowest se
 });
 
 test('a token that never expires, and a CockroachDB node without stores or certificates, have no such limit', () => {
-  const token = (expiry, ttl) =>
+  const token = (expiry: string | null, ttl: number) =>
     read(vault, 'token', { data: { expire_time: expiry, creation_ttl: ttl } }).limits;
   assert.equal(token(null, 0), null);
   assert.deepEqual(token('2030-01-01T00:00:00.5Z', 3600), [
     { resource: 'token', part: '', expiresAt: Date.UTC(2030, 0, 1) + 500, allowed: 3600 },
   ]);
-  const vars = (values) =>
-    brief(evaluateAll(cockroachdb.fields.vars, { kind: 'metrics', samples: samplesOf(values) }, 'n1'));
+  const vars = (values: Record<string, number>) =>
+    brief(evaluateAll(cockroachdb.fields.vars ?? {}, { kind: 'metrics', samples: samplesOf(values) }, 'n1'));
   assert.deepEqual(vars({ capacity: 0, capacity_available: 0, security_certificate_expiration_node: 0 }), []);
   assert.deepEqual(vars({ capacity: 100, capacity_available: 10 }), [['disk', '', 10, 100]]);
 });

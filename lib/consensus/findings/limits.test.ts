@@ -1,14 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import type { ClusterStatus } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
 
 import { plainGroup } from '../plain-group.ts';
+import type { NodeLiveness } from '../view/liveness.ts';
 import { causesIn, nextStepFor } from './stored.ts';
 
 const FULL = { resource: 'disk', part: '/data' };
 
-const judged = (members, before = null) => {
+const judged = (
+  members: Record<string, Omit<NodeLiveness, 'withheld'>>,
+  before: ClusterStatus | null = null,
+) => {
   const nodes = Object.entries(members).map(([node, { state }]) => ({
     node,
     state,
@@ -16,16 +21,21 @@ const judged = (members, before = null) => {
     readError: null,
   }));
   return plainGroup('db', 'heartbeats', nodes, before, 1000, {
-    liveness: (node) => ({ withheld: false, ...members[node] }),
+    liveness: (node) => ({ state: 'up', withheld: false, ...members[node] }),
   });
 };
-const toldOf = (status): string =>
-  [status.why, nextStepFor(causesIn(status)[0], status)]
+const toldOf = (status: ClusterStatus): string =>
+  [
+    status.why,
+    ...causesIn(status)
+      .slice(0, 1)
+      .map((cause) => nextStepFor(cause, status)),
+  ]
     .map((text) => text && renderText(text, 'en'))
     .join(' ');
 
 test('a member that works at its limit leaves its cluster healthy, and explains no other member’s failure', () => {
-  const full = { state: 'up', reachedLimit: FULL };
+  const full = { state: 'up', reachedLimit: FULL } as const;
   assert.equal(judged({ a: full, b: { state: 'up' } }).level, 'healthy');
   assert.doesNotMatch(toldOf(judged({ a: full, b: { state: 'down' } })), /disk/);
 });

@@ -58,6 +58,7 @@ const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?:
   'put /api/titles': { body: { kind: 'cluster', id: 'x', title: 'X' } },
   'post /api/targets/probe': { body: { url: '127.0.0.1:1' } },
   '/api/ok-to-stop': { query: 'node=x' },
+  'put /api/risks/{risk}/acceptance': { body: { reason: 'x', until: '2030-01-01T00:00:00Z' } },
   'post /api/maintenance': { body: { node: ['x'] } },
   'post /api/config/check': { body: { text: '' } },
   'post /api/heartbeats': { body: [{ node: 'x' }] },

@@ -6,6 +6,7 @@ import { NewUserSchema } from '#lib/accounts/api/schema.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { IncidentsSchema } from '#lib/incidents/api/schema.ts';
+import { RisksSchema } from '#lib/risks/api/schema.ts';
 
 import { eventually } from './quorate.ts';
 import type { Sent } from './quorate.ts';
@@ -49,8 +50,8 @@ export const startTwoClusters = async () => {
     .replaceAll(/(zone|host): /g, `$1: ${MARKER}-`)
     .replaceAll('127.0.0.1', 'localhost');
   return {
-    /** For a `quorate.yml`. */
-    config: `clusters: [${orders.config}, ${apart}]`,
+    /** For a `quorate.yml`. Two members of each share a zone, which is a risk. */
+    config: `clusters: [${orders.config}, ${apart}]`.replaceAll(/(zone: \S*)c,/g, '$1a,'),
     /** Stops a member of each, and waits for their incidents. */
     breakBoth: async (send: Send): Promise<void> => {
       await eventually('both are healthy', async () => {
@@ -120,6 +121,7 @@ const PARAMETERS: Readonly<Record<string, (send: Send, cluster: Cluster) => Prom
   cluster: async (_send, cluster) => cluster,
   node: async (_send, cluster) => `${cluster}-1`,
   incident: incidentOf,
+  risk: async (send, cluster) => (await succeed(send, RisksSchema, `GET /api/risks?cluster=${cluster}`)).risks[0]?.id,
   alert: (send, cluster) => alertNamed(send, cluster === 'orders' ? 'Slow' : MARKER),
   silence: async (send, cluster) =>
     (
@@ -164,6 +166,7 @@ const BODIES: Readonly<Record<string, (cluster: Cluster, send: Send) => object |
       { name: 'alertname', value: 'x', isRegex: false },
     ],
   }),
+  'put /api/risks/{risk}/acceptance': () => ({ reason: 'x', until: inAnHour() }),
   'post /api/maintenance': maintenanceDraft,
   'post /api/rules': (cluster) => ruleDraft({ cluster }),
   'put /api/rules/{rule}': (cluster) => ruleDraft({ cluster }),

@@ -3,7 +3,7 @@ import { compileMessage } from '@lingui/message-utils/compileMessage';
 
 import type { Text, TextParam } from '#lib/model/text.ts';
 import type { NamedKind, NameOf } from '#lib/model/titles.ts';
-import { SCALES } from '#lib/model/units/scales.ts';
+import { bytesText } from '#lib/model/units/bytes.ts';
 
 import { writeSpan } from './duration.ts';
 import { writeInstant } from './instant.ts';
@@ -38,11 +38,6 @@ const instantOf = (
   const at = new Date(text);
   // Some callers pass a time that is already written, and `Date` would take `3 Jan, 12:00` for one of 2001.
   return !/^\d{4}-/.test(text) || Number.isNaN(at.getTime()) ? text : writeInstant(at, lang, today, timeZone);
-};
-
-const writeBytes = (bytes: number): string => {
-  const [size, symbol] = SCALES.get('bytes')?.multiples.findLast(([each]) => each <= bytes) ?? [1, '\u00a0B'];
-  return `${Number((bytes / size).toPrecision(3))}${symbol}`;
 };
 
 /** Names come from outside. An unknown value is shown as a question mark, never as a zero or an empty text. */
@@ -100,7 +95,7 @@ export const createTranslator = (
       quantity: ofNumber((value) => value.toLocaleString('en')),
       instant: (value: unknown) => instantOf(String(value), lang, day, timeZone),
       term: (value: unknown) => (value === '?' ? NO_TERM : termText(value)),
-      bytes: ofNumber(writeBytes),
+      bytes: ofNumber(bytesText),
       resource: (value: unknown) => {
         const [resource = '', ...part] = String(value).split(' ');
         const name = i18n._(`resource.${resource}`);

@@ -30,7 +30,7 @@ test('a host’s disk that fills is forecast, joined to its member, and explaine
   world.run(5, filling);
   assert.match(
     world.texts()[0] ?? '',
-    /^At this rate, db-1 runs out of disk space \(\/data\) in about 45 min\. 41 GiB of/,
+    /^At this rate, db-1 runs out of disk space \(\/data\) in about 45 min\. 44 GB of/,
   );
   assert.deepEqual(world.list()[0]?.clusters, ['db']);
   assert.deepEqual(timesLeft(world), []);

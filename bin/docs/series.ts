@@ -11,6 +11,7 @@ const WRITERS = [
   'lib/{alerting,detection,maintenance,sites,systems}/**/*.ts',
   'lib/model/targets/certificate.ts',
   'lib/model/service.ts',
+  'lib/model/risks/*.ts',
   'lib/model/rules/host-queries.ts',
 ];
 /** A name as a whole string or as a key. */
@@ -48,6 +49,10 @@ const SECTIONS: readonly (readonly [names: RegExp, introduction: string])[] = [
   [/^quorate_service_/, '## Services\n\nOf a [mesh](../services.md). Labels: `service` and `namespace`.'],
   [/^quorate_site_/, '## Sites\n\nOn a [hub](../sites.md). Label: `site`.'],
   [/^quorate_member_/, '## Members\n\nLabels: `cluster` and `node`.'],
+  [
+    /^quorate_limit_/,
+    '## Limits\n\nSee [Risks](../risks.md). Labels: `resource`, perhaps `part`, and those of the member, host or volume.',
+  ],
   [/^quorate_(?:monitor|canary|heartbeat|rule|watchdog|maintenance)_/, '## Quorate, rules and watchdogs'],
   [/^/, '## Single systems\n\nLabels: `cluster` and `node`. They end when the member can’t be read.'],
 ];

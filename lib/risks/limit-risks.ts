@@ -80,7 +80,10 @@ export const riskOfLimit = (limit: Limit, topology: Topology, now: Ms): Risk => 
     clusters,
     nodes,
     title: titleOf(limit, subject, now),
-    why: holder && { code: `holder.${holder.kind}`, params: { ...holder } },
+    why: holder && {
+      code: `holder.${holder.kind}`,
+      params: { holder: holder.name, node: holder.node, amount: holder.amount },
+    },
     next: limitStep(
       { resource, part, holder: holder ?? undefined },
       holder?.node ?? subject,

@@ -123,6 +123,7 @@ test('a token that never expires, and a CockroachDB node without stores or certi
   const token = (expiry: string | null, ttl: number) =>
     read(vault, 'token', { data: { expire_time: expiry, creation_ttl: ttl } }).limits;
   assert.equal(token(null, 0), null);
+  assert.equal(token('2030-01-01T00:00:00Z', 60), null, 'it is renewed between two lookups');
   assert.deepEqual(token('2030-01-01T00:00:00.5Z', 3600), [
     { resource: 'token', part: '', expiresAt: Date.UTC(2030, 0, 1) + 500, allowed: 3600 },
   ]);

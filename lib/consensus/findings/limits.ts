@@ -17,7 +17,7 @@ export const resourceName = ({
 export const limitStep = ({ resource, holder }: NamedLimit, nodes: string, system: string): Text =>
   holder === undefined
     ? { code: `next.limit.${resource}`, params: { nodes, system } }
-    : { code: `next.holder.${holder.kind}`, params: { nodes, system, name: holder.name } };
+    : { code: `next.holder.${holder.kind}`, params: { nodes, system, holder: holder.name } };
 
 /** A member that has failed at its limit may start again, and then be unable to follow. */
 const isStillUnwell = (before: Facts['before'], node: string): boolean => {

@@ -8,7 +8,7 @@ import { queryOf } from './condition.ts';
 
 const series = (name: string, labels: Record<string, string>, value = 1) => ({
   labels: { __name__: name, ...labels },
-  samples: [{ at: 0, value }],
+  samples: [{ at: 0, value, stale: false }],
 });
 
 test('the limits of a cluster include those of its hosts, and those with a rule of their own', () => {

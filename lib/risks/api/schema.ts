@@ -38,7 +38,6 @@ export const LimitsSchema = z.object({
   /** The nodes that were asked for and about whose disk no source tells. */
   withoutDisk: z.array(z.string()),
 });
-export type LimitsDto = z.infer<typeof LimitsSchema>;
 
 export const RiskSchema = z.object({
   id: z.string(),

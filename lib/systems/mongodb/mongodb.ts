@@ -157,7 +157,7 @@ export const mongodb: System = {
       needsLogin: true,
       optional: true,
     },
-    usage: { ...SELDOM, protocol: 'mongodb', request: 'usage', intervalMs: 30_000, optional: true },
+    usage: { ...SELDOM, protocol: 'mongodb', request: 'serverStatus', intervalMs: 30_000, optional: true },
   },
   clients: { writers: 'leader', roleWithoutWrites: 'arbiter', hasRead: true, write: 'own' },
   commands: { requests: 'db.currentOp()', replication: 'rs.status()', election: 'rs.status()' },

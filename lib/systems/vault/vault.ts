@@ -65,14 +65,18 @@ const seal: Rules = {
   states: { table: SEAL_STATES },
 };
 
+/** A token with less is renewed so often that it would seem to expire between two lookups. */
+const MIN_LIFETIME_S = 600;
+
 /** The policy `default` lets a token look itself up. One that never expires has no such time. */
-const token: Rules = {
+const token: Rules<'lifetime'> = {
+  lifetime: { json: 'data.creation_ttl' },
   limits: {
     resources: [
       {
         resource: 'token',
         expiresAt: { json: 'data.expire_time', ms: 'time' },
-        allowed: { json: 'data.creation_ttl' },
+        allowed: { derive: ({ lifetime }) => (Number(lifetime) >= MIN_LIFETIME_S ? Number(lifetime) : null) },
       },
     ],
   },

@@ -61,7 +61,7 @@ test('charts the warning about a limit against its threshold, and lets its forec
   const name = 'etcdDatabaseQuotaLowSpace';
   const flat = (metric: string, node: string, value: number) => ({
     labels: { __name__: metric, node, rule: name },
-    samples: Array.from({ length: 61 }, (_sample, n) => ({ at: n * MINUTE, value })),
+    samples: Array.from({ length: 61 }, (_sample, n) => ({ at: n * MINUTE, value, stale: false })),
   });
   const samples = arraySamples([
     flat('quorate_limit_used_ratio', 'calm', 0.5),

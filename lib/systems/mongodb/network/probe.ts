@@ -7,8 +7,8 @@ import type { SessionKind } from '#lib/probes/session-probe.ts';
 import { connectMongo, MongoError } from './connection.ts';
 import type { MongoConnection } from './connection.ts';
 
-/** A command that only reads, or `usage` for two. The reply is converted to JSON. */
-export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus' | 'currentOp' | 'usage';
+/** A command that only reads. Its reply is converted to JSON. `serverStatus` comes with `dbStats`. */
+export type MongoCommand = 'hello' | 'replSetGetConfig' | 'replSetGetStatus' | 'currentOp' | 'serverStatus';
 
 /** Asks for no operation, and so needs no permission. The reply still says whether the server is locked. */
 const NO_OPERATIONS = { $ownOps: true, opid: -1 };
@@ -51,7 +51,7 @@ export const createMongoProber = (target: WireTarget<MongoCommand>, options: Pro
         );
         return {
           read: () =>
-            command === 'usage'
+            command === 'serverStatus'
               ? readUsage(run)
               : run({ [command]: 1, ...(command === 'currentOp' && NO_OPERATIONS), $db: 'admin' }),
           onClose: (closed) => void socket.once('close', closed),

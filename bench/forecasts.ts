@@ -7,10 +7,10 @@ import { Random } from './random.ts';
 
 /**
  * Compares the forecasts of limits with the `predict_linear` rules of the node exporter's mixin, on simulated disks.
- * `node bench/forecasts.ts [--disks 20] [--seed 1]`
+ * `node bench/forecasts.ts [--disks 10] [--seed 1]`
  */
 const { values } = parseArgs({
-  options: { disks: { type: 'string', default: '20' }, seed: { type: 'string', default: '1' } },
+  options: { disks: { type: 'string', default: '10' }, seed: { type: 'string', default: '1' } },
 });
 const seeded = new Random(Number(values.seed));
 const random = (): number => seeded.next();

@@ -17,12 +17,8 @@ import { vault } from './vault/vault.ts';
 type Fields = Scope['fields'];
 
 const GB = 2 ** 30;
-const read = (
-  system: Pick<Adapter<string>, 'fields'>,
-  endpoint: string,
-  value: JsonValue,
-  known: Fields = {},
-) => evaluateAll(system.fields[endpoint] ?? {}, { kind: 'json', value }, 'n1', known);
+const read = (system: Pick<Adapter, 'fields'>, endpoint: string, value: JsonValue, known: Fields = {}) =>
+  evaluateAll(system.fields[endpoint] ?? {}, { kind: 'json', value }, 'n1', known);
 const samplesOf = (values: Record<string, number>) =>
   Object.entries(values).map(([name, value]) => ({ labels: { __name__: name }, value }));
 const brief = ({ limits }: Fields) =>
@@ -40,7 +36,7 @@ test('a search node’s disk ends at the flood stage, however that is set', () =
     });
     const data = [{ path: '/data', total_in_bytes: total, available_in_bytes: 200 * GB }];
     return Math.round(
-      brief(read(elasticsearch, 'stats', { nodes: { a: { fs: { data } } } }, known))[0][2] / GB,
+      Number(brief(read(elasticsearch, 'stats', { nodes: { a: { fs: { data } } } }, known))[0]?.[2]) / GB,
     );
   };
   const defaults = { 'watermark.flood_stage': '95%', 'watermark.flood_stage.max_headroom': '100GB' };

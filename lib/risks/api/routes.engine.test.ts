@@ -16,7 +16,7 @@ const exporter = await serveMetrics(() =>
     .join(''),
 );
 const quorate = await startQuorate({
-  config: `scrape_configs: [{ job_name: node, scrape_interval: 1s, static_configs: [{ targets: ["${exporter.address}"] }] }]
+  config: `scrape_configs: [{ job_name: db-host, scrape_interval: 1s, static_configs: [{ targets: ["${exporter.address}"] }] }]
 rule_overrides: [{ alert: LimitNearlyReached, for: 0s }]\n`,
 });
 after(async () => {
@@ -40,7 +40,8 @@ test('disks that are nearly full are risks with a warning each, and all disks ar
     },
     60_000,
   );
-  assert.equal(found[0]?.title.text, `${exporter.address} has used 95% of its disk space (/data).`);
+  // The only target of a job goes by the job's name.
+  assert.equal(found[0]?.title.text, 'db-host has used 95% of its disk space (/data).');
   const { alerts } = await read(AlertsSchema, 'GET /api/alerts');
   assert.equal(
     alerts.find(({ labels }) => labels.part === '/data')?.annotations.summary,

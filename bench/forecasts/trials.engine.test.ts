@@ -63,3 +63,14 @@ test('a backup that doesn’t stop at its usual size pages, and so does a disk t
   );
   assert.equal(again.pages.length, 3);
 });
+
+test('growth in fits and starts pages before the disk is full, and a large file or two don’t', () => {
+  const seriesOf =
+    (steps: number[]): Disk =>
+    (at) =>
+      steps.slice(0, Math.max(0, (at - HOUR) / 15_000)).reduce((sum, each) => sum + each / 100, 0.6);
+  const uneven = [6, 6, 6, 6, 1, 1, 1, 0, 0, 3, 0, 0, 6, 6];
+  const [fits = NONE] = alarmsOver(seriesOf(uneven), HOUR + 15_000 * uneven.length, [quorate()]);
+  assert.equal(fits.pages.length, 1);
+  assert.deepEqual(alarmsOver(noisy(seriesOf([15, 0, 0, 0, 0, 0, 12])), 3 * HOUR, [quorate()]), [NONE]);
+});

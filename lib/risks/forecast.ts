@@ -3,7 +3,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { STEPS_MS } from './history.ts';
 import type { Bucket, History } from './history.ts';
-import { trendOf } from './trend.ts';
+import { averageOf, trendOf } from './trend.ts';
 import type { Trend } from './trend.ts';
 
 export interface Forecast {
@@ -113,7 +113,7 @@ export const createForecaster = (history: History, { followsLoad }: Pick<Resourc
       levelAt(trend, now) + free <= trend.spread + MAX_LAG * free &&
       free <= MAX_REACH * trend.slope * (trend.to - trend.from);
     const trends = STEPS_MS.flatMap((stepMs) => trendAt(stepMs, free, now) ?? []).filter(holds);
-    const forecasts = joined(trends).flatMap((trend): Forecast[] => {
+    const forecastOf = (trend: Trend): Forecast[] => {
       const room = Math.max(0, Math.min(free, -levelAt(trend, now)));
       const reclaimed = timesReclaimed(history, trend, allowed);
       if (reclaimed > 1) return [];
@@ -121,7 +121,10 @@ export const createForecaster = (history: History, { followsLoad }: Pick<Resourc
       const isLasting = share >= LASTING_SHARE && lastedMs >= lastingMs + leftMs / 8;
       const isConfirmed = reclaimed === 0 && (isLasting || (share >= burstShare && lastedMs >= leftMs));
       return [{ fullAt: now + leftMs, isConfirmed, since: trend.from }];
-    });
-    return forecasts.findLast(({ isConfirmed }) => isConfirmed) ?? forecasts.at(-1) ?? null;
+    };
+    const forecasts = joined(trends).flatMap(forecastOf);
+    const average = 1 - free / allowed >= burstShare ? averageOf(history.buckets(FINEST_MS)) : null;
+    const all = [...(average === null ? [] : forecastOf(average)), ...forecasts];
+    return all.findLast(({ isConfirmed }) => isConfirmed) ?? forecasts.at(-1) ?? null;
   };
 };

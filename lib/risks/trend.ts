@@ -64,9 +64,12 @@ const lastChange = (fit: ReturnType<typeof createFit>, ys: readonly number[], fr
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 
+const stepsOf = (run: readonly Bucket[]): number[] =>
+  run.slice(1).map(({ high }, i) => high - (run[i]?.high ?? high));
+
 /** Whether steps that stand out from the others make up most of a rise, as an import and a backup would. */
 const isInJumps = (run: readonly Bucket[], rise: number): boolean => {
-  const steps = run.slice(1).map(({ high }, i) => high - (run[i]?.high ?? high));
+  const steps = stepsOf(run);
   const usual = median(steps);
   const noise = 5 * median(steps.map((step) => Math.abs(step - usual)));
   const [largest = 0, second = 0] = steps
@@ -106,5 +109,32 @@ export const trendOf = (buckets: readonly Bucket[], isCoarse: boolean): Trend | 
     slope,
     slopeError,
     spread: swing + 4 * deviation,
+  };
+};
+
+/** Uneven growth counts as going on if it has had a new high within this many buckets. */
+const RECENT_POINTS = 3;
+
+/**
+ * The average growth since the lowest level, for growth that changes its pace too often to have a trend. Null: it has ended,
+ * or is one or two jumps.
+ */
+export const averageOf = (buckets: readonly Bucket[]): Trend | null => {
+  const highs = buckets.map(({ high }) => high);
+  const [lowest, highest] = [Math.min(...highs), Math.max(...highs)];
+  const run = buckets.slice(highs.findLastIndex((high) => high <= lowest + MIN_NOISE * (highest - lowest)));
+  const [first, last] = [run[0], run.at(-1)];
+  if (first === undefined || last === undefined || run.length < MIN_POINTS) return null;
+  const rise = last.high - first.high;
+  const earlier = Math.max(...highs.slice(0, -RECENT_POINTS));
+  const [largest = 0, second = 0] = stepsOf(run).sort((a, b) => b - a);
+  if (last.high - earlier <= MIN_NOISE * rise || largest + second > 0.75 * rise) return null;
+  return {
+    from: first.at,
+    to: last.at,
+    level: last.high,
+    slope: rise / (last.at - first.at),
+    slopeError: 0,
+    spread: 0,
   };
 };

@@ -7,6 +7,9 @@ import type { LimitReading } from './readings.ts';
 /** What two sources say about one disk differs by a watermark, and by the time between their readings. */
 const SAME_SHARE = 0.11;
 
+/** A member that only tells what is left has a watermark of a fixed size, which is much of a small disk. */
+const SIZELESS_SHARE = 0.25;
+
 const partOf = ({ labels }: LimitReading): string => labels.part ?? '';
 
 const isWithin = (path: string, mountpoint: string): boolean =>
@@ -14,12 +17,13 @@ const isWithin = (path: string, mountpoint: string): boolean =>
 
 /** Of the file systems of a member's machine, the one that the member reports itself. A path in a container names none. */
 const sameDiskAmong = (own: LimitReading, disks: readonly LimitReading[]): LimitReading | undefined => {
+  const tolerance = own.allowed === null ? SIZELESS_SHARE : SAME_SHARE;
   const rank = (disk: LimitReading): number =>
     partOf(own) !== '' && isWithin(partOf(own), partOf(disk)) ? partOf(disk).length : 0;
   return disks
     .filter(({ free, allowed }) =>
       [own.free - free, (own.allowed ?? allowed ?? 0) - (allowed ?? 0)].every(
-        (difference) => Math.abs(difference) < SAME_SHARE * (allowed ?? 0),
+        (difference) => Math.abs(difference) < tolerance * (allowed ?? 0),
       ),
     )
     .sort((a, b) => rank(b) - rank(a) || Math.abs(own.free - a.free) - Math.abs(own.free - b.free))[0];

@@ -56,3 +56,11 @@ test('the next step is about what holds the resource', () => {
     /etcdctl defrag for a/,
   );
 });
+
+test('members that still respond at their limit explain an outage, unless another one is down', () => {
+  const full = { state: 'up', reachedLimit: FULL } as const;
+  const findings = [{ kind: 'writes-stalled', effect: 'stops-writes', subjects: [], since: 0 }];
+  const outage = { ...judged({ a: full, b: { state: 'up' } }), findings };
+  assert.match(toldOf(judged({ a: full, b: { state: 'up' } }, outage)), /^a has run out of disk space/);
+  assert.doesNotMatch(toldOf(judged({ a: full, b: { state: 'down' } }, outage)), /disk/);
+});

@@ -1,3 +1,4 @@
+import { stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { NamedLimit } from '#lib/model/risks/limit.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -43,11 +44,19 @@ const isFailing = ({ liveness, known, clients, view, before, uncounted }: Facts,
   );
 };
 
+/** Members that can't write their log may still respond. Then only their cluster shows it, and no member that is down explains that. */
+const isClusterFailing = ({ before, nodes, liveness }: Facts): boolean =>
+  before?.findings?.some(
+    ({ kind, effect }) => stopsWrites(effect) || kind === 'electing' || kind === 'links',
+  ) === true && nodes.every(({ node, state }) => state === 'up' || liveness(node).reachedLimit !== undefined);
+
 /** The members that fail and have reached a limit. Those with the same resource as the first are one finding. */
 export const failedAtLimit = (facts: Facts): Evidence | null => {
   const found = facts.nodes.flatMap(({ node }) => {
     const limit = facts.liveness(node).reachedLimit;
-    return limit !== undefined && isFailing(facts, node) ? [{ node, limit }] : [];
+    return limit !== undefined && (isFailing(facts, node) || isClusterFailing(facts))
+      ? [{ node, limit }]
+      : [];
   });
   const [first] = found;
   if (first === undefined) return null;

@@ -12,6 +12,7 @@ import { mongodb } from './mongodb/mongodb.ts';
 import { nats } from './nats/nats.ts';
 import { rabbitmq } from './rabbitmq/rabbitmq.ts';
 import { statusReader } from './rabbitmq/status.ts';
+import { redpanda } from './redpanda/redpanda.ts';
 import { vault } from './vault/vault.ts';
 
 type Fields = Scope['fields'];
@@ -127,4 +128,15 @@ test('a token that never expires, and a CockroachDB node without stores or certi
     brief(evaluateAll(cockroachdb.fields.vars ?? {}, { kind: 'metrics', samples: samplesOf(values) }, 'n1'));
   assert.deepEqual(vars({ capacity: 0, capacity_available: 0, security_certificate_expiration_node: 0 }), []);
   assert.deepEqual(vars({ capacity: 100, capacity_available: 10 }), [['disk', '', 10, 100]]);
+});
+
+test('a Redpanda broker reports its disk, unless it hasn’t measured it yet', () => {
+  const disk = (free: number, total: number) => {
+    const samples = samplesOf({
+      redpanda_storage_disk_free_bytes: free,
+      redpanda_storage_disk_total_bytes: total,
+    });
+    return brief(evaluateAll(redpanda.fields.disk ?? {}, { kind: 'metrics', samples }, 'n1'));
+  };
+  assert.deepEqual([disk(10, 40), disk(0, 0)], [[['disk', '', 10, 40]], []]);
 });

@@ -75,6 +75,8 @@ const bodyOf = (path: string, id: number, tMs: Ms, world: World): string | objec
       return leader === id
         ? '# HELP redpanda_cluster_partitions Number of partitions in the cluster (replicas not included)\n# TYPE redpanda_cluster_partitions gauge\nredpanda_cluster_partitions{} 40.000000\n'
         : '';
+    case '/public_metrics?__name__=storage_disk_*':
+      return 'redpanda_storage_disk_free_bytes{} 1.000000e+10\nredpanda_storage_disk_total_bytes{} 4.000000e+10\n';
     default:
       return assert.fail(path);
   }

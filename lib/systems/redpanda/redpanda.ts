@@ -42,6 +42,18 @@ const brokers: Rules = {
   },
 };
 
+const disk: Rules = {
+  limits: {
+    resources: [
+      {
+        resource: 'disk',
+        free: { metric: 'redpanda_storage_disk_free_bytes' },
+        allowed: { metric: 'redpanda_storage_disk_total_bytes' },
+      },
+    ],
+  },
+};
+
 const SELDOM = {
   ofCluster: true,
   parse: 'json',
@@ -72,6 +84,14 @@ export const redpanda: System<'partitionCount'> = {
     health: { ...SELDOM, path: '/v1/cluster/health_overview' },
     // Only the controller counts partitions. Names are without their prefix here.
     partitions: { ...SELDOM, path: '/public_metrics?__name__=cluster_partitions', parse: 'metrics' },
+    disk: {
+      path: '/public_metrics?__name__=storage_disk_*',
+      parse: 'metrics',
+      intervalMs: 30_000,
+      timeoutMs: 2000,
+      okStatus: [200],
+      optional: true,
+    },
     alive: { path: '/v1/status/ready', parse: 'none', intervalMs: 1000, timeoutMs: 1000, okStatus: [200] },
   },
   liveness: 'alive',
@@ -79,6 +99,7 @@ export const redpanda: System<'partitionCount'> = {
     controller,
     self,
     brokers,
+    disk,
     partitions: { partitionCount: { metric: 'redpanda_cluster_partitions' } },
     health: {
       groupsTotal: { field: 'partitionCount' },

@@ -99,6 +99,13 @@ const lastOf = (moments: readonly Moment[]) => {
 };
 
 void describe('TiKV', () => {
+  void test('a PD member has the quota of its embedded etcd', () => {
+    const sizes = 'etcd_mvcc_db_total_size_in_bytes 60\netcd_server_quota_backend_bytes 100\n';
+    assert.deepEqual(fieldsIn(tikv, 'metrics', `${metricsBody(0)}${sizes}`).limits, [
+      { resource: 'quota', part: '', free: 40, allowed: 100 },
+    ]);
+  });
+
   void test('reads the leader, the members and their ids without losing digits', () => {
     const id = String(pdAt(0).member_id);
     const { leader, role } = fieldsIn(tikv, 'leader', textOf(pdAt(0)));

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Rule, Rules } from '#lib/consensus/readings/rules.ts';
 
 import { metrics as etcdMetrics } from '../etcd/etcd.ts';
+import { limits } from '../etcd/limits.ts';
 import { MARGIN, UNHEARD } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
@@ -26,6 +27,7 @@ const leader: Rules = {
 const metrics: Rules = {
   memberId: { metric: 'etcd_server_id', where: 1, label: 'server_id', hex: 'read' },
   ...etcdMetrics,
+  ...limits,
 };
 
 const members: Rules = {

@@ -12,7 +12,17 @@ const readingOf = (endpoint: string, observedAt: number, fields: Reading['fields
 
 test('metrics of a member end soon after their endpoint stops responding, even if others go on', () => {
   const metrics = createMemberMetrics((endpoint) => (endpoint === 'slow' ? 12_000 : 2000));
-  metrics.take(readingOf('slow', 0, { alarms: ['NOSPACE'], quorate_x_bytes: 5, role: 'leader', pending: 3 }));
+  const limits = [{ resource: 'quota', part: '', free: 1, allowed: 5 }] as const;
+  const standing = { limits, risks: ['single-copy'], version: '3.7.4' };
+  metrics.take(
+    readingOf('slow', 0, {
+      ...standing,
+      alarms: ['NOSPACE'],
+      quorate_x_bytes: 5,
+      role: 'leader',
+      pending: 3,
+    }),
+  );
   metrics.take(readingOf('fast', 11_000, { quorate_x_peers: ['b', 'c'], quorate_x_unknown: null }));
   metrics.take(readingOf('other', 11_000, { quorate_x_peers: ['b', 'c'] }));
   metrics.take({ ...readingOf('slow', 11_500, {}), error: 'timeout' });
@@ -21,6 +31,7 @@ test('metrics of a member end soon after their endpoint stops responding, even i
       node: 'a',
       isPartial: false,
       alarms: ['NOSPACE'],
+      ...standing,
       values: [
         ['quorate_x_bytes', 5],
         ['quorate_x_peers', 2],
@@ -28,7 +39,15 @@ test('metrics of a member end soon after their endpoint stops responding, even i
     },
   ]);
   assert.deepEqual(metrics.all(12_500), [
-    { node: 'a', isPartial: true, alarms: [], values: [['quorate_x_peers', 2]] },
+    {
+      node: 'a',
+      isPartial: true,
+      alarms: [],
+      limits: [],
+      risks: [],
+      version: null,
+      values: [['quorate_x_peers', 2]],
+    },
   ]);
   assert.equal(metrics.all(140_000)[0]?.isPartial, false, 'an endpoint that is no longer asked');
 });

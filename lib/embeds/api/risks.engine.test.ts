@@ -39,7 +39,7 @@ const readPanel = async (options: object) => {
 };
 
 test('the panel of one cluster names no node of another on the same host', async () => {
-  assert.match(risks[0]?.title.text ?? '', /billing-1/);
+  assert.ok(risks[0]?.nodes.includes('billing-1'));
   const data = await readPanel({ cluster: 'orders' });
   assert.deepEqual(
     data.risks.map(({ title }) => title.text),

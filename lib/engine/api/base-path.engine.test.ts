@@ -19,7 +19,7 @@ test('no page or route can be the sub-path', () => {
   );
   names.delete('prometheus'); // its routes are also at the root
   // Releases accepted these as sub-paths before they were pages.
-  for (const name of ['checks', 'embeds', 'help', 'hosts', 'status', 'status-pages']) {
+  for (const name of ['checks', 'embeds', 'help', 'hosts', 'risks', 'status', 'status-pages']) {
     assert.equal(parseBasePath(name), `/${name}`);
     names.delete(name);
   }

@@ -56,6 +56,10 @@ test('only the master tells how many shards are left', () => {
   assert.deepEqual([as('leader'), as('follower')], [[['shards', '', 100, 3000]], []]);
 });
 
+test('a search node tells its version', () => {
+  assert.equal(read(elasticsearch, 'version', { nodes: { a: { version: '3.5.0' } } }).version, '3.5.0');
+});
+
 test('RabbitMQ’s disk and memory end at their watermarks', () => {
   const samples = samplesOf({
     rabbitmq_detailed_disk_space_available_bytes: 900,

@@ -11,7 +11,7 @@ import { shards, SHARDS_PATH } from './shards.ts';
 import { BLOCK_STATES, HELD_BACK_STATES } from './states.ts';
 
 /** The node's own id, which the cluster state doesn't tell. */
-const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' }, version: { json: 'nodes[*].version' } };
+const self: Rules<'nodeId'> = { nodeId: { json: 'nodes[keys]' } };
 
 /**
  * The cluster state as this node knows it: the elected cluster manager, its term, and the nodes with a vote. Without a
@@ -82,7 +82,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
       okStatus: [200],
     },
     self: {
-      path: '/_nodes/_local/http?filter_path=nodes.*.name,nodes.*.version',
+      path: '/_nodes/_local/http?filter_path=nodes.*.name',
       parse: 'json',
       intervalMs: 5000,
       timeoutMs: 2000,
@@ -104,6 +104,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     stats: { ...OF_EACH, path: STATS_PATH, intervalMs: 30_000 },
     // The master answers it for each node.
     watermarks: { ...OF_EACH, path: WATERMARKS_PATH, intervalMs: 300_000 },
+    version: { ...OF_EACH, path: '/_nodes/_local/http?filter_path=nodes.*.version', intervalMs: 300_000 },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
   commands: {
@@ -122,6 +123,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     settings,
     stats,
     watermarks,
+    version: { version: { json: 'nodes[*].version' } },
     health: {
       status: { json: 'status' },
       // A node that is cut off finds all shards missing.

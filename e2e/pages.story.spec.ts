@@ -47,8 +47,15 @@ test('by keyboard, anything is found and opened, a view is saved, and the page f
   await openPage(page, `${sample.url}/nodes?state=up`);
   const palette = page.getByRole('dialog', { name: 'Search and commands' });
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('save');
-  await palette.getByRole('option', { name: 'Save this view' }).waitFor();
+  await page.keyboard.type('s');
+  await palette.getByRole('group', { name: 'Clusters' }).waitFor();
+  // The server's hits for the whole word never come, and those for its first letter must not be opened.
+  await page.route(/\/api\/search\?.*q=sa/, () => {});
+  await page.keyboard.type('ave');
+  await expect(palette.getByRole('option', { name: 'Save this view' })).toHaveAttribute(
+    'aria-selected',
+    'true',
+  );
   await page.keyboard.press('Enter');
   await page.getByLabel('Name').fill('Nodes that are up');
   await page.keyboard.press('Enter');

@@ -242,7 +242,7 @@ const Finder = ({
   const t = useTranslations();
   const words = text.trim();
   const asked = useDebounced(words, TYPING_MS);
-  const { data, error } = useRead(asked === '' ? null : address('/api/search', { q: asked }));
+  const { data, error, isLoading } = useRead(asked === '' ? null : address('/api/search', { q: asked }));
   const hits = useHits(words === '' ? undefined : data, go);
   const views = useViews(words, go, onSave);
   const pages = SECTIONS.flatMap((section) =>
@@ -256,8 +256,10 @@ const Finder = ({
   );
   const matching = (entries: readonly Entry[]): Entry[] =>
     entries.filter((entry) => matchesAll(words, [entry.text, entry.note ?? '']));
+  // Hits for earlier words stay only if they still fit, or Enter would open what nobody searched for.
+  const isBehind = asked !== words || isLoading;
   const groups = [
-    ...hits,
+    ...hits.map((group) => (isBehind ? { ...group, entries: matching(group.entries) } : group)),
     { heading: t('palette.views'), entries: matching(views.open) },
     { heading: t('palette.commands'), entries: matching([...commands, ...views.commands]) },
     { heading: t('ui.pages'), entries: matching(pages) },

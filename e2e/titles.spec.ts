@@ -189,7 +189,7 @@ test('clusters and hosts of the file are renamed on their pages, and members are
     await expect(headline(page)).toContainText(title);
   }
   await openPage(page, product.url);
-  await expect(page.getByTestId('summary')).toContainText('Restart member-001 on Rack A, slot 2.');
+  await expect(page.getByTestId('summary')).toContainText('Restart member-001 on Rack A, slot 2, and');
 
   await openPage(page, `${product.url}/clusters/${catalog?.name}`);
   await chooseAction(page, 'Rename');

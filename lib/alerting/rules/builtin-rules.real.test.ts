@@ -7,6 +7,7 @@ import { test } from 'node:test';
 
 import { isMissing } from '#bench/harness/program.ts';
 import { withoutSettings } from '#lib/model/alerts/rule-annotations.ts';
+import { LIMIT_METRICS } from '#lib/model/risks/limit.ts';
 
 import { checkExpr } from './expr.ts';
 import { readRuleFile } from './file.ts';
@@ -81,6 +82,7 @@ void test('the metrics in the rules of a system are those that Quorate writes fo
   for (const [own = [], systems] of Map.groupBy(SYSTEMS, (system) => system.rules)) {
     const endpoints = systems.flatMap(({ fields }) => Object.values(fields));
     const written = new Set(endpoints.flatMap((rules) => Object.keys(rules)));
+    if (written.has('limits')) for (const metric of Object.values(LIMIT_METRICS)) written.add(metric);
     for (const { name, expr } of own)
       for (const [metric] of expr.matchAll(/quorate_\w+/g))
         if (!/^quorate_(cluster|member|consumer_group)_/.test(metric))

@@ -4,14 +4,13 @@ import { LIMIT_FAULT } from '#bench/conformance/limit-trial.ts';
 import type { Finding, Outcome } from '#bench/conformance/outcome.ts';
 import { readResults } from '#bench/conformance/results.ts';
 import type { Results } from '#bench/conformance/results.ts';
-import { SYSTEMS } from '#lib/systems/registry.ts';
-import { TRIED } from '#lib/systems/tried.ts';
+import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
 import { code, page, table } from './markdown.ts';
 
 /** The page of a system in `docs/systems`. */
 export const pageOf = (id: string): string =>
-  `${id in TRIED ? id.replace(/^kafka-.*/, 'kafka') : 'own-services'}.md`;
+  `${systemOf(id)?.tried !== undefined ? id.replace(/^kafka-.*/, 'kafka') : 'own-services'}.md`;
 
 const BY_NAME = SYSTEMS.toSorted((a, b) => a.id.localeCompare(b.id, 'en'));
 const resultsOf = (id: string): Results[] =>
@@ -53,10 +52,10 @@ export const systemsPage = (): string =>
         'Without it',
         'Causes: right / not known / wrong',
       ],
-      BY_NAME.map(({ id, name }) => [
+      BY_NAME.map(({ id, name, tried = 'the sample cluster' }) => [
         `[${name}](${pageOf(id)})`,
         code(id),
-        id in TRIED ? (TRIED[id] ?? '**experimental**') : 'the sample cluster',
+        tried ?? '**experimental**',
         ...summaryOf(id),
       ]),
     ),

@@ -15,7 +15,7 @@ import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { defaultIntervalMs, suggestedIntervalMs } from '#lib/model/targets/suggested-interval.ts';
 import { isTargetName, nameFromTitle, suggestedName } from '#lib/model/targets/suggested-name.ts';
-import { servesMetrics, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { AddressReportDto } from '#lib/targets/api/schema.ts';
@@ -36,8 +36,6 @@ import { TargetKind } from './target-kind.tsx';
 const TYPING_MS = 400;
 /** How many targets of a Prometheus to list before it is added. */
 const SHOWN = 5;
-/** Other targets get their dependencies when they are edited. */
-const NEEDS_STORE = ['patroni', 'vault', 'kubernetes-controllers'];
 
 /** Probes an address after the user stops typing. Entering the same address again repeats the probe. */
 const useAddressReport = (address: string, credentials: Credentials) => {
@@ -140,7 +138,7 @@ const WatchForm = ({
   const [keepMetrics, setKeepMetrics] = useState(false);
   const [isAnother, setAnother] = useState(false);
   const finding = report.found[chosen];
-  const { kind = '', path = '/', grpcService, dnsName, dnsType } = finding ?? {};
+  const { kind = '', path = '/', grpcService, dnsName, dnsType, form = {} } = finding ?? {};
   const { address, scheme } = report;
   const check = checkFor(kind, { grpcService, dnsName, dnsType, ...entered });
   const taken = [...names, ...clusters.map((cluster) => cluster.id)];
@@ -165,8 +163,8 @@ const WatchForm = ({
         ...(suggestedMs === null || chosenMs === null ? {} : { intervalMs: chosenMs }),
         // They may have been entered to detect another system at that port.
         ...((kind === 'tcp' ? report.isMysql === true : takesCredentials(kind)) ? { credentials } : {}),
-        ...(NEEDS_STORE.includes(kind) && dependsOn.length > 0 ? { dependsOn } : {}),
-        ...(keepMetrics && servesMetrics(kind) ? { keepMetrics } : {}),
+        ...(form.needsStore && dependsOn.length > 0 ? { dependsOn } : {}),
+        ...(keepMetrics && form.servesMetrics ? { keepMetrics } : {}),
         ...check,
       },
     });
@@ -199,10 +197,8 @@ const WatchForm = ({
         />
       )}
       <CheckFields kind={kind} value={check} onChange={onChange} />
-      <KeepMetricsField kind={kind} value={keepMetrics} onChange={setKeepMetrics} />
-      {NEEDS_STORE.includes(kind) && (
-        <DependencyField name={name} value={dependsOn} onChange={setDependsOn} />
-      )}
+      {form.servesMetrics && <KeepMetricsField value={keepMetrics} onChange={setKeepMetrics} />}
+      {form.needsStore && <DependencyField name={name} value={dependsOn} onChange={setDependsOn} />}
       <Button type="submit" className="primary justify-self-start" disabled={isBusy || !isTargetName(name)}>
         {t('ui.watch.do', { name })}
       </Button>
@@ -329,7 +325,7 @@ export const WatchAddress = ({
       <ProbeStatus seen={seen} isEmpty={found.length === 0} />
       {(entered !== null || seen.report?.missing !== undefined) && (
         <CredentialFields
-          kind={seen.report?.missing?.system ?? found[0]?.kind}
+          form={seen.report?.missing?.form ?? found[0]?.form}
           isMysqlLogin={isMysql}
           value={credentials}
           isTls={(seen.report ?? url)?.scheme === 'https'}

@@ -83,7 +83,7 @@ export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () =
       <CheckFields kind={kind} value={check} onChange={(change) => setCheck({ ...check, ...change })} />
       {takesCredentials(kind) && (
         <CredentialFields
-          kind={kind}
+          isMysqlLogin={kind === 'tcp'}
           value={credentials}
           isTls={scheme === 'https'}
           onChange={setCredentials}

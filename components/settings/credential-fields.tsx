@@ -2,6 +2,7 @@ import { Field } from '#components/marks/field.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { SASL_MECHANISMS } from '#lib/model/targets/access.ts';
 import type { WatchRequestDto } from '#lib/targets/api/schema.ts';
+import type { SystemForm } from '#lib/model/targets/system-form.ts';
 
 import { PairsField } from './pairs-field.tsx';
 
@@ -13,15 +14,15 @@ const MECHANISMS = SASL_MECHANISMS.filter((each) => each !== 'OAUTHBEARER');
 export const CredentialFields = ({
   value,
   isTls,
-  kind,
-  isMysqlLogin = kind === 'tcp',
+  form = {},
+  isMysqlLogin,
   onChange,
 }: {
   value: Credentials;
   isTls: boolean;
-  /** The kind of the target, as far as it is known. */
-  kind: string | undefined;
-  isMysqlLogin?: boolean;
+  /** That of the target's system, as far as it is known. */
+  form?: SystemForm | undefined;
+  isMysqlLogin: boolean;
   onChange: (value: Credentials) => void;
 }) => {
   const t = useTranslations();
@@ -54,7 +55,7 @@ export const CredentialFields = ({
           <input className="field" type="password" autoComplete="new-password" {...propsOf(name)} />
         </Field>
       ))}
-      {(kind === 'kafka' || value.saslMechanism !== undefined) && (
+      {(form.settings?.includes('sasl_mechanism') === true || value.saslMechanism !== undefined) && (
         <Field label={t('ui.watch.credentials.mechanism')}>
           <select
             className="field"

@@ -152,7 +152,7 @@ export const EditTarget = ({
       {!isScraped(target.kind) && (
         <DependencyField name={target.name} value={dependsOn} onChange={setDependsOn} />
       )}
-      <KeepMetricsField kind={target.kind} value={keepMetrics} onChange={setKeepMetrics} />
+      {target.form?.servesMetrics && <KeepMetricsField value={keepMetrics} onChange={setKeepMetrics} />}
       <CheckFields
         kind={target.kind}
         value={{ ...target, ...check }}
@@ -168,7 +168,7 @@ export const EditTarget = ({
           onChange={setWrite}
         />
       )}
-      {target.kind === 'patroni' && credentials !== undefined && (
+      {target.form?.settings?.includes('postgresql') === true && credentials !== undefined && (
         <DatabaseLoginFields value={credentials} onChange={setCredentials} />
       )}
       {!isScraped(target.kind) && !isCopy && (
@@ -181,7 +181,8 @@ export const EditTarget = ({
       ) : (
         takesCredentials(target.kind) && (
           <CredentialFields
-            kind={target.kind}
+            form={target.form}
+            isMysqlLogin={target.kind === 'tcp'}
             value={credentials}
             isTls={scheme === 'https'}
             onChange={setCredentials}

@@ -82,7 +82,7 @@ export const OwnTargets = ({ onChange }: { onChange: () => void }) => {
                     </td>
                     <td className="max-sm:hidden">
                       {intervalMs === null ? (
-                        <TargetKind kind={kind} system={system} />
+                        <TargetKind kind={kind} system={system} form={target.form} />
                       ) : (
                         t('ui.watch.kind-every', { kind, intervalMs })
                       )}

@@ -19,8 +19,7 @@ import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/no
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { titleIn } from '#lib/model/titles.ts';
-import { logUnitOf } from '#lib/systems/registry.ts';
-import { triedText } from '#lib/systems/tried.ts';
+import { logUnitOf, systemOf } from '#lib/systems/registry.ts';
 
 import { firingOf } from './alert-counts.ts';
 import type {
@@ -31,6 +30,13 @@ import type {
   NodesDto,
   ReplicationGroupDto,
 } from './schema.ts';
+
+/** Null for plain nodes and generic protocols. */
+const triedText = (system: string): Text | null => {
+  const versions = systemOf(system)?.tried;
+  if (versions === undefined) return null;
+  return versions === null ? message('consensus.untried') : message('consensus.tried', { versions });
+};
 
 /** Converts engine state to the API's types, in the user's language and with the current titles. */
 

@@ -12,7 +12,6 @@ import { createScrapeClient } from '#lib/metrics/scrape/scrape-client.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import { CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
-import { servesMetrics } from '#lib/model/targets/target-kinds.ts';
 import { systemClock as clock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
@@ -245,7 +244,7 @@ const requestAll = async (
     const { status, error } = await probeOnce(target, TIMEOUT_MS, { clock, connector });
     if (status === 401 || error?.endsWith('answered 401') === true) denied.push(name);
   }
-  if (servesMetrics(id) && (await scrape(system, member)) === 401) denied.push('scrape');
+  if (system.form?.servesMetrics === true && (await scrape(system, member)) === 401) denied.push('scrape');
   return denied;
 };
 

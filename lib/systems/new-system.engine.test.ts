@@ -37,6 +37,8 @@ const clientPort = await listen(createTcpServer((socket) => socket.on('error', (
 const harbour: System = {
   id: 'harbour',
   name: 'Harbour',
+  settings: ['postgresql'],
+  form: { needsStore: true },
   protocol: 'raft',
   endpoints: {
     state: {
@@ -136,9 +138,12 @@ test('a new entry in the registry is detected, added, monitored and listed, with
       ['tcp', null, address],
     ],
   );
-  await request('POST', '/api/targets', { kind: 'harbour', address, name: 'quay' });
+  const form = { needsStore: true, settings: ['postgresql'] };
+  assert.deepEqual(report.found[0]?.form, form);
+  const credentials = { databaseUsername: 'monitor' };
+  await request('POST', '/api/targets', { kind: 'harbour', address, name: 'quay', credentials });
   const { targets: listed } = await request<AddedTargetsDto>('GET', '/api/targets');
-  assert.deepEqual([listed[0]?.system, listed[0]?.error], ['Harbour', null]);
+  assert.deepEqual([listed[0]?.system, listed[0]?.error, listed[0]?.form], ['Harbour', null, form]);
   assert.equal(added.beside(empty.config).clusters[0]?.system, 'harbour');
 
   const { clusters } = await request<ClustersDto>('GET', '/api/clusters');

@@ -1,4 +1,5 @@
 import type { LogUnit } from '#lib/model/clusters/node.ts';
+import type { OwnSetting, SystemForm } from '#lib/model/targets/system-form.ts';
 
 import { alertmanager } from './alertmanager/alertmanager.ts';
 import { ceph } from './ceph/ceph.ts';
@@ -66,3 +67,17 @@ export const systemOf = (id: string): System | null => SYSTEMS.find((system) => 
 
 /** What a system’s log positions count. */
 export const logUnitOf = (id: string): LogUnit => systemOf(id)?.logUnit ?? 'entry';
+
+/** The systems that take a setting. */
+export const systemsWith = (setting: OwnSetting): System[] =>
+  SYSTEMS.filter(({ settings }) => settings?.includes(setting));
+
+/** Whether a system takes a setting that not all do. */
+export const takesSetting = (id: string, setting: OwnSetting): boolean =>
+  systemOf(id)?.settings?.includes(setting) === true;
+
+/** Undefined if there is no such system. */
+export const formOf = (id: string): SystemForm | undefined => {
+  const system = systemOf(id);
+  return system === null ? undefined : { ...system.form, settings: [...(system.settings ?? [])] };
+};

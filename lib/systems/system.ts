@@ -1,5 +1,6 @@
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
+import type { OwnSetting, SystemForm } from '#lib/model/targets/system-form.ts';
 
 import type { KeyChart } from './key-charts.ts';
 
@@ -7,6 +8,11 @@ import type { KeyChart } from './key-charts.ts';
 export interface System<Own extends string = never> extends Adapter<Own> {
   /** Its name on pages, as its makers write it. */
   readonly name: string;
+  /** The versions with which it was tried on a real cluster, as its page in the manual says; null: none. Absent: it is no product. */
+  readonly tried?: string | null;
+  /** The keys that it takes besides those of all systems. */
+  readonly settings?: readonly OwnSetting[];
+  readonly form?: Omit<SystemForm, 'settings'>;
   /** Alerting rules for this system, besides those for all. They are used while it is monitored. */
   readonly rules?: readonly BuiltinRule[];
   /** The few charts that tell most about it. */

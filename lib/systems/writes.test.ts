@@ -10,7 +10,6 @@ import { fieldsIn } from './testdata/recording.ts';
 import { resp, responding, sentinels, shards } from './testdata/responses.ts';
 import type { Respond } from './testdata/responses.ts';
 import { simulate } from './testdata/simulate.ts';
-import { TRIED } from './tried.ts';
 
 const system = (id: string) => systemOf(id) ?? assert.fail(id);
 
@@ -231,9 +230,9 @@ void test('alarms that stop writes are refusals', () => {
 });
 
 void test('the page of each system says which versions were tried', () => {
-  for (const { id } of SYSTEMS.filter((each) => !['raft', 'paxos'].includes(each.id))) {
+  for (const { id, tried } of SYSTEMS.filter((each) => !['raft', 'paxos'].includes(each.id))) {
     const file = path.join(import.meta.dirname, `../../docs/systems/${id.replace(/^kafka-.*/, 'kafka')}.md`);
-    const expected = TRIED[id] === null ? 'never tried on a real cluster' : `real cluster: ${TRIED[id]}.`;
+    const expected = tried === null ? 'never tried on a real cluster' : `real cluster: ${tried}.`;
     assert.ok(readFileSync(file, 'utf8').includes(expected), `${id}: ${expected}`);
   }
 });

@@ -1,5 +1,5 @@
-import { respondsToText, statementEndpoint } from '#lib/consensus/readings/adapter.ts';
-import type { MemberAccess } from '#lib/consensus/readings/adapter.ts';
+import { statementEndpoint } from '#lib/consensus/readings/adapter.ts';
+import type { Endpoint, MemberAccess } from '#lib/consensus/readings/adapter.ts';
 import { clientAddress } from '#lib/consensus/readings/addresses.ts';
 import { systemsSpeaking } from '#lib/detection/service/address-protocol.ts';
 import { querySeed } from '#lib/detection/service/query-seed.ts';
@@ -10,6 +10,8 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { etcdByMetrics } from '#lib/systems/etcd/by-metrics.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
+import type { WireProtocol } from '#lib/systems/service/driver.ts';
+import { PROTOCOLS } from '#lib/systems/service/registry.ts';
 import type { System } from '#lib/systems/system.ts';
 
 import { missingAccess } from './missing-access.ts';
@@ -29,20 +31,20 @@ export interface DetectedSystem {
   readonly members: readonly { readonly node: string; readonly address: string }[];
 }
 
-const speaks = (protocol: 'kafka' | 'mysql' | 'mongodb', system: System): boolean => {
-  const endpoint = system.endpoints[statementEndpoint(system) ?? ''] ?? {};
-  return 'protocol' in endpoint && endpoint.protocol === protocol;
+const statusOf = (system: System): Endpoint | undefined => system.endpoints[statementEndpoint(system) ?? ''];
+
+const protocolOf = (system: System): WireProtocol | undefined => {
+  const endpoint = statusOf(system);
+  return endpoint !== undefined && 'protocol' in endpoint ? PROTOCOLS[endpoint.protocol] : undefined;
 };
 
-/** Whether a library must be loaded to read a system. */
-const needsLibrary = (system: System): boolean => speaks('kafka', system) || speaks('mysql', system);
+const needsLibrary = (system: System): boolean => protocolOf(system)?.loadsLibrary === true;
 
 /** Whether a system may run at an address. An HTTP server there would wait for the rest of any other text. */
 const mayRun = (system: System, isHttp: boolean): boolean => {
-  if (respondsToText(system) || needsLibrary(system)) return !isHttp;
-  // Its port also responds to HTTP, with a hint.
-  if (speaks('mongodb', system)) return true;
-  return isHttp || system.endpoints[statementEndpoint(system) ?? '']?.port !== undefined;
+  const endpoint = statusOf(system);
+  if (endpoint === undefined || 'path' in endpoint) return isHttp || endpoint?.port !== undefined;
+  return !isHttp || protocolOf(system)?.httpHint !== undefined;
 };
 
 /**

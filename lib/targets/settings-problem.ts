@@ -1,8 +1,9 @@
 import type { DetectionConfig } from '#lib/detection/monitor-config.ts';
 import { hasReadCheck } from '#lib/detection/plan-clients.ts';
-import { isCheck, isScraped, servesMetrics, takesCredentials } from '#lib/model/targets/target-kinds.ts';
+import { isCheck, isScraped, takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { formatDuration } from '#lib/model/time.ts';
-import { systemOf } from '#lib/systems/registry.ts';
+import { systemOf, systemsWith, takesSetting } from '#lib/systems/registry.ts';
+import type { OwnSetting } from '#lib/model/targets/system-form.ts';
 
 import { hasCredentials } from './added-target.ts';
 import type { NewTarget } from './added-target.ts';
@@ -12,6 +13,11 @@ import { databaseSettingsOf } from './credentials.ts';
 import { detectionOf } from './sensitivity-settings.ts';
 
 const hasAny = (settings: object): boolean => Object.values(settings).some((value) => value !== undefined);
+
+const onlyFor = (setting: OwnSetting, what: string): string => {
+  const names = systemsWith(setting).map(({ name }) => name);
+  return `only ${names.join(' or ')} takes ${what}`;
+};
 
 const checkProblem = (target: NewTarget): string | null => {
   const { kind, scheme, path } = target;
@@ -45,8 +51,8 @@ const writeCheckProblem = ({ kind, writeCheck, writeRequest, credentials }: NewT
     return 'only raft and paxos take a request for the write check';
   if (writeCheck === true && write === 'request' && writeRequest === undefined)
     return 'the write check needs a request that writes; give its path';
-  return kind !== 'patroni' && hasAny(databaseSettingsOf(credentials))
-    ? 'only Patroni takes a login for its database'
+  return !takesSetting(kind, 'postgresql') && hasAny(databaseSettingsOf(credentials))
+    ? onlyFor('postgresql', 'a login for its database')
     : null;
 };
 
@@ -61,15 +67,15 @@ export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): s
     return 'a TCP check takes only a login for MySQL or MariaDB; give a user, and no token or headers';
   if (credentials.headers !== undefined && systemOf(kind) !== null)
     return 'a cluster takes no headers; give a password or a token';
-  if (credentials.saslMechanism !== undefined && kind !== 'kafka')
-    return 'only Kafka takes a SASL mechanism; leave it out';
+  if (credentials.saslMechanism !== undefined && !takesSetting(kind, 'sasl_mechanism'))
+    return onlyFor('sasl_mechanism', 'a SASL mechanism; leave it out');
   if (scheme === 'http' && (credentials.ca ?? credentials.cert) !== undefined)
     return `certificates need TLS; begin the address with ${kind === 'grpc' ? 'grpcs' : 'https'}://`;
   if ((target.intervalMs ?? target.zone) !== undefined && !isCheck(kind) && kind !== 'exporter')
     return 'only checks and metrics endpoints take an interval and a zone';
   if (isScraped(kind) && Object.keys(vantageOf(target)).length > 0)
     return 'observers don’t scrape metrics; only clusters and checks take them';
-  if (target.keepMetrics === true && !servesMetrics(kind))
+  if (target.keepMetrics === true && systemOf(kind)?.form?.servesMetrics !== true)
     return `a target of the kind ${kind} has no members that serve metrics; add its exporter as a target`;
   if (target.keepMetrics === true && target.via)
     return 'observers don’t scrape metrics; remove keepMetrics or via';

@@ -70,7 +70,7 @@ export interface Adapter<Own extends string = never> {
 /** What a command shows: why requests wait or fail, why a member doesn't replicate, or why there is no leader. */
 export type Topic = 'requests' | 'replication' | 'election';
 
-/** How clients use a system. The requests are in `systems/service/clients.ts`. */
+/** How clients use a system. The requests are in `systems/service/registry.ts`. */
 export interface Clients {
   /** Which members take writes: any one for the whole cluster, only the leader, or each for its part of the data. */
   readonly writers: 'any' | 'leader' | 'each';
@@ -118,7 +118,10 @@ export interface TextRequest {
 }
 
 /** A request over the system's own protocol, by the names that its prober knows. */
-export type WireCall = Pick<WireTarget, 'protocol' | 'request'>;
+export interface WireCall extends Pick<WireTarget, 'protocol' | 'request'> {
+  /** A path in its URL would name a database, so that has none. */
+  readonly isSql?: true;
+}
 
 /** Converts metrics to JSON, if they list thousands of things that belong together by several labels. */
 export interface MetricsReader {
@@ -225,10 +228,9 @@ export const requestTo = (
     };
   }
   if ('protocol' in endpoint) {
-    const { protocol, request, ofCluster, hasRelay } = endpoint;
+    const { protocol, request, ofCluster, hasRelay, isSql } = endpoint;
     return {
-      // In a MySQL URL, a path would name a database.
-      url: `${protocol}://${place}${request === 'ping' || protocol === 'mysql' ? '' : `/${request}`}`,
+      url: `${protocol}://${place}${request === 'ping' || isSql === true ? '' : `/${request}`}`,
       target: {
         kind: 'wire',
         protocol,
@@ -268,15 +270,6 @@ export const sourcesOf = (adapter: Adapter, endpoint: string): readonly string[]
   return Object.entries(adapter.fields).flatMap(([other, filled]) =>
     other !== endpoint && needed.some((name) => name in filled) ? other : [],
   );
-};
-
-/** Whether members report their status over TCP, not by HTTP, and a few bytes are enough to ask for it. */
-export const respondsToText = (adapter: Adapter): boolean => {
-  const endpoint = adapter.endpoints[statementEndpoint(adapter) ?? ''];
-  if (endpoint === undefined) return false;
-  return 'protocol' in endpoint
-    ? !['kafka', 'mongodb', 'mysql'].includes(endpoint.protocol)
-    : 'send' in endpoint;
 };
 
 /** Whether members of this system list the whole group. */

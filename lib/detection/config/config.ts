@@ -11,7 +11,7 @@ import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
 import type { MetricsConfig } from '#lib/metrics/config/config.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import { WRITE_TOPIC } from '#lib/systems/kafka/kafka.ts';
-import { SYSTEMS, systemOf } from '#lib/systems/registry.ts';
+import { SYSTEMS, systemOf, takesSetting } from '#lib/systems/registry.ts';
 
 import { clientAccessOf } from '../monitor-config.ts';
 import type { ClusterConfig, HeartbeatJob, MonitorConfig, Vantage } from '../monitor-config.ts';
@@ -19,6 +19,7 @@ import { checkConfig } from './check-keys.ts';
 import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
 import { natsLoginOf } from './nats-keys.ts';
+import { checkSetting } from './own-settings.ts';
 import { databaseLoginOf } from './postgresql-keys.ts';
 import { readIntervalOf } from './read-check-keys.ts';
 import { withSaslMechanism } from './sasl-keys.ts';
@@ -108,17 +109,11 @@ const sensitivityOf = (
 const exemptionsOf = (
   { system, exempt_topics: named, write_check: write }: NonNullable<Root['clusters']>[number],
   index: number,
-  { problems, places }: Reading,
+  { access }: Reading,
 ): Pick<ClusterConfig, 'exemptTopics'> => {
-  if (system !== 'kafka' && named.length > 0)
-    problems.push(
-      places(
-        ['clusters', index, 'exempt_topics'],
-        'exempt_topics needs system: kafka; set that, or remove it',
-      ),
-    );
+  if (named.length > 0) checkSetting('exempt_topics', system, ['clusters', index, 'exempt_topics'], access);
   const exemptTopics = write === undefined ? named : [...named, write.name ?? WRITE_TOPIC];
-  return system === 'kafka' && exemptTopics.length > 0 ? { exemptTopics } : {};
+  return takesSetting(system, 'exempt_topics') && exemptTopics.length > 0 ? { exemptTopics } : {};
 };
 
 const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
@@ -144,9 +139,10 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
     const { write_check: write, postgresql, system, sasl_mechanism: mechanism } = cluster;
     const given = access.read(cluster, ['clusters', index]);
     const own = withSaslMechanism(given, mechanism, system, ['clusters', index], access);
-    const ofPatroni =
+    const ofPostgres =
       postgresql && databaseLoginOf(postgresql, system, ['clusters', index, 'postgresql'], access);
-    const database = natsLoginOf(cluster.nats, system, own, ['clusters', index, 'nats'], access) ?? ofPatroni;
+    const database =
+      natsLoginOf(cluster.nats, system, own, ['clusters', index, 'nats'], access) ?? ofPostgres;
     const ofClients = clientAccessOf({ access: own, database }, systemOf(system)?.clients);
     return {
       name: cluster.name,

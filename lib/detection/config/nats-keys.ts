@@ -3,8 +3,10 @@ import { z } from 'zod';
 import { accessKeys } from '#lib/config/access.ts';
 import type { AccessReader, Path } from '#lib/config/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
+import { takesSetting } from '#lib/systems/registry.ts';
 
 import type { DatabaseLogin } from '../monitor-config.ts';
+import { checkSetting } from './own-settings.ts';
 
 const settings = z.strictObject({
   basic_auth: accessKeys.basic_auth,
@@ -24,10 +26,11 @@ export const natsLoginOf = (
   at: Path,
   reader: AccessReader,
 ): DatabaseLogin | undefined => {
-  if (keys !== undefined && system !== 'nats')
-    reader.report(at, 'nats needs system: nats; set that, or remove it');
-  if (keys !== undefined) return { access: reader.read(keys, at) };
-  if (system !== 'nats' || tls === null) return undefined;
+  if (keys !== undefined) {
+    checkSetting('nats', system, at, reader);
+    return { access: reader.read(keys, at) };
+  }
+  if (!takesSetting(system, 'nats') || tls === null) return undefined;
   // Both ports have the same certificate. Any credentials are those of a proxy.
   return { access: { authorization: null, tls: { ...tls, cert: null, key: null } } };
 };

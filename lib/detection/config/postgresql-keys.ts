@@ -4,6 +4,7 @@ import { accessKeys } from '#lib/config/access.ts';
 import type { AccessReader, Path } from '#lib/config/access.ts';
 
 import type { DatabaseLogin } from '../monitor-config.ts';
+import { checkSetting } from './own-settings.ts';
 
 const settings = z.strictObject({
   database: z.string().min(1).default('postgres').describe('The database to connect to.'),
@@ -22,6 +23,6 @@ export const databaseLoginOf = (
   at: Path,
   reader: AccessReader,
 ): DatabaseLogin => {
-  if (system !== 'patroni') reader.report(at, 'postgresql needs system: patroni; set that, or remove it');
+  checkSetting('postgresql', system, at, reader);
   return { name: keys.database, access: reader.read(keys, at) };
 };

@@ -4,6 +4,8 @@ import type { AccessReader, Path } from '#lib/config/access.ts';
 import { hasPassword, SASL_MECHANISMS } from '#lib/model/targets/access.ts';
 import type { Access, SaslMechanism } from '#lib/model/targets/access.ts';
 
+import { checkSetting } from './own-settings.ts';
+
 export const saslMechanismKey = z.enum(SASL_MECHANISMS).optional();
 
 /** Adds the mechanism to the access of a cluster or its write check. Reports to `reader` what couldn't act. */
@@ -15,11 +17,12 @@ export const withSaslMechanism = (
   reader: AccessReader,
 ): Access => {
   if (mechanism === undefined) return access;
-  const report = (text: string): void => reader.report([...at, 'sasl_mechanism'], text);
+  const place = [...at, 'sasl_mechanism'];
   const takesToken = mechanism === 'OAUTHBEARER';
-  if (system !== 'kafka') report('sasl_mechanism needs system: kafka; set that, or remove it');
-  else if (access.authorization === null || hasPassword(access) === takesToken)
-    report(
+  const lacksLogin = access.authorization === null || hasPassword(access) === takesToken;
+  if (checkSetting('sasl_mechanism', system, place, reader) && lacksLogin)
+    reader.report(
+      place,
       `sasl_mechanism ${mechanism} needs ${takesToken ? 'a token in authorization' : 'basic_auth'}; give that, or remove it`,
     );
   return { ...access, saslMechanism: mechanism };

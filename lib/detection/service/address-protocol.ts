@@ -9,6 +9,7 @@ import { greeterOf } from '#lib/probes/greetings/greeter.ts';
 import { greetingIn } from '#lib/probes/greetings/greeting.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
+import { PROTOCOLS } from '#lib/systems/service/registry.ts';
 
 import type { RequestEndpoint } from './query-seed.ts';
 
@@ -26,7 +27,7 @@ export interface Spoken {
 
 const CONNECT_MS: Ms = 3000;
 
-/** The request that `service/probers.ts` sends to an unknown server. */
+/** The request for an unknown server. */
 const ANY: Endpoint = { protocol: 'any', request: 'ping', parse: 'none', intervalMs: 0, timeoutMs: 2000 };
 
 /** The protocol of an endpoint; null: it is at another port. */
@@ -38,7 +39,10 @@ const protocolOf = (endpoint: Endpoint): string | null => {
 
 const protocolIn = (reply: Buffer): string | null => {
   const text = reply.toString('latin1');
-  if (text.startsWith('HTTP/')) return text.includes('access MongoDB over HTTP') ? 'mongodb' : 'http';
+  if (text.startsWith('HTTP/'))
+    return (
+      Object.entries(PROTOCOLS).find(([, { httpHint }]) => httpHint && text.includes(httpHint))?.[0] ?? 'http'
+    );
   // The settings with which HTTP/2 begins. A port of etcd may speak only that.
   if (reply[0] === 0 && reply[3] === 4 && reply.subarray(4, 9).every((byte) => byte === 0)) return 'http';
   if (/^-[A-Z]+ /.test(text)) return 'redis';
@@ -93,7 +97,7 @@ export const detectProtocol = async (
   const { protocol = 'none' } = greeter;
   if (protocol === 'ssh')
     return { protocol, error: `${address} is an SSH server; check the port`, isOpen: true };
-  if (protocol === 'mysql' || protocol === 'ceph') return { protocol, error: null, isOpen: true };
+  if (PROTOCOLS[protocol]?.greets === true) return { protocol, error: null, isOpen: true };
   const { outcome, body = null, error = null } = (await request(ANY, {})) ?? {};
   if (body !== null) return { protocol: protocolIn(Buffer.from(body)), error: null, isOpen: true };
   // Servers of binary protocols close the connection.
@@ -104,8 +108,9 @@ export const detectProtocol = async (
   return { protocol: null, error, isOpen: outcome !== 'refused' && outcome !== 'unreachable' };
 };
 
-/** These greet, or answer every request. */
-const RECOGNIZED: readonly string[] = ['http', 'mysql', 'ceph'];
+/** Whether `detectProtocol` would have recognized it, because its servers greet or answer every request. */
+const isRecognizable = (protocol: string): boolean =>
+  protocol === 'http' || PROTOCOLS[protocol]?.greets === true;
 
 /** The systems that may run at an address. @param protocol null: `detectProtocol` has recognized none */
 export const systemsSpeaking = <System extends Adapter>(
@@ -115,7 +120,7 @@ export const systemsSpeaking = <System extends Adapter>(
   systems.filter(({ endpoints }) =>
     Object.values(endpoints)
       .map(protocolOf)
-      .some((each) => (protocol === null ? each !== null && !RECOGNIZED.includes(each) : each === protocol)),
+      .some((each) => (protocol === null ? each !== null && !isRecognizable(each) : each === protocol)),
   );
 
 /** The protocol that an answer shows. Any reply to a text is a response, also that of a server which has just started. */

@@ -10,6 +10,7 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import { probeOnce } from '#lib/systems/service/probe-once.ts';
 import { createQueuedProber } from '#lib/systems/service/probers.ts';
 import { socketOf } from '#lib/systems/service/socket-of.ts';
+import { protocolOf } from '#lib/systems/service/registry.ts';
 
 import type { RequestEndpoint } from './query-seed.ts';
 
@@ -38,9 +39,10 @@ const requestOnce =
       return Promise.resolve(repeatedFailure(clock, `${host}:${port}: ${wrongPort}`, null));
     if (sharing === null) return probeOnce(target, timeoutMs, { clock, connector });
     const queue = queueFor(member, 'other');
-    // A server may wait forever for the rest of a request in another protocol. MySQL has greeted, and may delay its refusal.
+    // A server may wait forever for the rest of a request in another protocol. One that has greeted may delay its refusal.
     const isUnderstood =
-      'path' in endpoint || ('protocol' in endpoint && ['any', 'mysql'].includes(endpoint.protocol));
+      'path' in endpoint ||
+      ('protocol' in endpoint && (endpoint.protocol === 'any' || protocolOf(target)?.greets === true));
     const closesAtTimeout = !sharing.isKnown && (!isUnderstood || endpoint.port !== undefined);
     return probeOnce(target, timeoutMs, { clock, connector }, (_target, options) =>
       createQueuedProber(

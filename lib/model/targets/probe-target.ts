@@ -76,7 +76,7 @@ export interface DnsTarget {
 /** A request over a system's own protocol. Its prober converts the response to JSON. */
 export interface WireTarget<Request extends string = string> {
   readonly kind: 'wire';
-  /** Its name in `systems/service/probers.ts`. */
+  /** Its name in `systems/service/registry.ts`. */
   readonly protocol: string;
   readonly request: Request;
   readonly host: string;
@@ -92,7 +92,7 @@ export interface WireTarget<Request extends string = string> {
 /** What a client of a system does, over new connections. Its prober answers with a `ClientResult`. */
 export interface ClientTarget {
   readonly kind: 'client';
-  /** Its name in `systems/service/clients.ts`. */
+  /** Its name in `systems/service/registry.ts`. */
   readonly system: string;
   readonly host: string;
   readonly port: number;

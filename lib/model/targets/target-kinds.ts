@@ -14,7 +14,3 @@ export const takesCredentials = (kind: string): boolean => kind !== 'dns';
 /** The error for any attempt to configure a ping. */
 export const NO_ICMP =
   'Quorate sends no ICMP pings; check a TCP port, or use the blackbox exporter as in docs/heartbeats.md#ping-a-host';
-
-/** Whether the members of this system serve `/metrics` at the address where they are monitored. */
-export const servesMetrics = (kind: string): boolean =>
-  ['etcd', 'kubernetes-controllers', 'patroni', 'rabbitmq', 'tikv', 'raft', 'paxos'].includes(kind);

@@ -27,6 +27,7 @@ const status: Rules = {
 export const alertmanager: System = {
   id: 'alertmanager',
   name: 'Alertmanager',
+  tried: 'Alertmanager 0.25',
   charts: [UNHEARD],
   rules,
   protocol: 'gossip',

@@ -54,6 +54,7 @@ const ping: Rules = {
 export const ceph: System = {
   id: 'ceph',
   name: 'Ceph',
+  tried: 'Ceph 16',
   charts: [gauge('chart.health', 'quorate_ceph_health_status'), MARGIN],
   rules,
   protocol: 'paxos',

@@ -50,6 +50,7 @@ const state: Rules = {
 export const clickhouseKeeper: System<'serverId'> = {
   id: 'clickhouse-keeper',
   name: 'ClickHouse Keeper',
+  tried: null,
   charts: [gauge('chart.outstanding', 'quorate_clickhouse_keeper_outstanding_requests'), COMMITS, LAG],
   rules,
   protocol: 'raft',

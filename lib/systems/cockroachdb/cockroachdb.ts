@@ -56,6 +56,7 @@ const vars: Rules<'nodeId'> = {
 export const cockroachdb: System = {
   id: 'cockroachdb',
   name: 'CockroachDB',
+  tried: null,
   charts: [
     gauge('chart.free-storage', 'quorate_cockroachdb_available_bytes', { unit: 'bytes' }),
     UNDER_REPLICATED,

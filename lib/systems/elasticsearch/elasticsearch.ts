@@ -69,6 +69,7 @@ const OF_THE_MASTER = {
 export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
   id: 'elasticsearch',
   name: 'OpenSearch or Elasticsearch',
+  tried: 'OpenSearch 3.5, Elasticsearch 9.2',
   charts: [gauge('chart.health', 'quorate_elasticsearch_health_status'), MARGIN],
   rules,
   protocol: 'raft',

@@ -120,6 +120,8 @@ export const MEMBER_LIST: Endpoint = {
 export const etcd: System = {
   id: 'etcd',
   name: 'etcd',
+  tried: 'etcd 3.4, 3.5, 3.6, 3.7',
+  form: { servesMetrics: true },
   charts: [
     gauge('chart.db-size', 'quorate_etcd_db_size_bytes', {
       unit: 'bytes',

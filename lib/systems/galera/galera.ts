@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { COMMITS, UNHEARD } from '../key-charts.ts';
 import { channelRules } from '../mysql/channels.ts';
 import { usageRules } from '../mysql/usage.ts';
+import { mysqlEndpoint } from '../mysql/endpoint.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -43,11 +44,12 @@ const status: Rules<'isReadOnly'> = {
 export const galera: System = {
   id: 'galera',
   name: 'MariaDB Galera',
+  tried: 'MariaDB 10.11',
   charts: [COMMITS, UNHEARD],
   rules,
   protocol: 'virtual-synchrony',
   endpoints: {
-    status: { protocol: 'mysql', request: 'galera', parse: 'json', intervalMs: 1000, timeoutMs: 1000 },
+    status: mysqlEndpoint('galera'),
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
   commands: {

@@ -83,6 +83,7 @@ const generic = (
 ): System => ({
   id,
   name,
+  form: { servesMetrics: true },
   charts: [COMMITS, LAG],
   protocol: id,
   expects: ['password', 'token'],

@@ -11,6 +11,7 @@ const ELECTION_TIMEOUT_MS = 5000;
 export const consul: System = {
   id: 'consul',
   name: 'Consul',
+  tried: 'Consul 1.7',
   charts: [
     COMMITS,
     LAG,

@@ -12,6 +12,7 @@ const ELECTION_TIMEOUT_MS = 1000;
 export const nomad: System<'raftServers'> = {
   id: 'nomad',
   name: 'Nomad',
+  tried: 'Nomad 1.11',
   charts: [
     COMMITS,
     LAG,

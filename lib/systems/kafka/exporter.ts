@@ -62,6 +62,7 @@ const start: Rules = {
 export const kafkaExporter: System = {
   id: 'kafka-exporter',
   name: 'Kafka by kafka_exporter',
+  tried: null,
   charts: [UNDER_REPLICATED, LEADERLESS, CONSUMER_LAG],
   rules,
   protocol: 'none',

@@ -74,6 +74,7 @@ const metrics: Rules<'isActive' | 'epoch' | 'leaderId'> = {
 export const kafkaJmx: System = {
   id: 'kafka-jmx',
   name: 'Kafka by JMX exporter',
+  tried: 'Kafka 4.1',
   charts: [UNDER_REPLICATED, LEADERLESS],
   rules,
   protocol: 'raft',

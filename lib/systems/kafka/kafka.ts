@@ -103,6 +103,8 @@ export const WRITE_TOPIC = 'quorate-write-check';
 export const kafka: System = {
   id: 'kafka',
   name: 'Kafka',
+  tried: 'Kafka 3.9, 4.1, 4.4',
+  settings: ['sasl_mechanism', 'exempt_topics'],
   charts: [UNDER_REPLICATED, LEADERLESS, CONSUMER_LAG],
   rules,
   protocol: 'raft',

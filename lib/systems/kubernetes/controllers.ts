@@ -23,6 +23,8 @@ const metrics: Rules = {
 export const kubernetesControllers: System = {
   id: 'kubernetes-controllers',
   name: 'Kubernetes controllers',
+  tried: 'Kubernetes 1.34',
+  form: { servesMetrics: true, needsStore: true },
   charts: [MARGIN],
   protocol: 'lease',
   expects: ['token'],

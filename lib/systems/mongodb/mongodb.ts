@@ -125,6 +125,7 @@ const SELDOM = { parse: 'json', intervalMs: 5000, timeoutMs: 2000 } as const;
 export const mongodb: System = {
   id: 'mongodb',
   name: 'MongoDB',
+  tried: 'MongoDB 8.3',
   charts: [
     {
       title: 'chart.lag',

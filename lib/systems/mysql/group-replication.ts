@@ -4,6 +4,7 @@ import { COMMITS, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { channelRules } from './channels.ts';
+import { mysqlEndpoint } from './endpoint.ts';
 import { rules } from './rules.ts';
 import { STATES } from './states.ts';
 import { usageRules } from './usage.ts';
@@ -64,19 +65,14 @@ const status: Rules<'isCommitting' | 'waitingSince'> = {
 export const mysqlGroupReplication: System = {
   id: 'mysql-group-replication',
   name: 'MySQL Group Replication',
+  tried: 'MySQL 9.6',
   charts: [COMMITS, LAG],
   rules,
   protocol: 'paxos',
   endpoints: {
-    status: {
-      protocol: 'mysql',
-      request: 'group-replication',
-      parse: 'json',
-      intervalMs: 1000,
-      timeoutMs: 1000,
-    },
+    status: mysqlEndpoint('group-replication'),
     // While a server changes its group, it doesn't return its status for up to a minute.
-    ping: { protocol: 'mysql', request: 'ping', parse: 'none', intervalMs: 1000, timeoutMs: 1000 },
+    ping: mysqlEndpoint('ping'),
   },
   clients: { writers: 'leader', hasRead: true, write: 'own' },
   commands: {

@@ -204,6 +204,8 @@ const STATUS = { parse: 'json', intervalMs: 500, calmMs: 1000, timeoutMs: 1000, 
 export const nats: System = {
   id: 'nats',
   name: 'NATS JetStream',
+  tried: 'NATS 2.9, 2.11, 2.15',
+  settings: ['nats'],
   charts: [
     gauge('chart.storage', 'quorate_nats_jetstream_storage_bytes', {
       unit: 'bytes',

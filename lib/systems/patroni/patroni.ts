@@ -212,6 +212,9 @@ const FROM_STORE = {
 export const patroni: System = {
   id: 'patroni',
   name: 'Patroni',
+  tried: 'Patroni 3.0, 4.1',
+  settings: ['postgresql'],
+  form: { servesMetrics: true, needsStore: true },
   charts: [LOG_BYTES, LAG_BYTES],
   rules,
   protocol: 'lease',

@@ -123,6 +123,8 @@ const AMQP_PORTS: Readonly<Record<number, number>> = { [METRICS_PORT]: 5672, [TL
 export const rabbitmq: System = {
   id: 'rabbitmq',
   name: 'RabbitMQ',
+  tried: 'RabbitMQ 3.10, 4.2',
+  form: { servesMetrics: true },
   charts: [
     gauge('chart.files', 'quorate_rabbitmq_open_file_descriptors', {
       limit: 'quorate_rabbitmq_max_file_descriptors',

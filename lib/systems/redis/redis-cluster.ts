@@ -80,6 +80,8 @@ const status: Rules<'lines' | 'ownFlags'> = {
 export const redisCluster: System = {
   id: 'redis-cluster',
   name: 'Redis Cluster',
+  tried: 'Redis 7.0, 8.8, Valkey 9.1',
+  form: { isNamedAsIs: true },
   charts: [
     gauge('chart.memory', 'quorate_redis_memory_used_bytes', {
       unit: 'bytes',

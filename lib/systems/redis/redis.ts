@@ -134,6 +134,8 @@ export const login = { user: 'AUTH {username} {password}\r\n', password: 'AUTH {
 export const redis: System = {
   id: 'redis',
   name: 'Redis',
+  tried: 'Redis 7.0, 8.8, Valkey 9.1',
+  form: { isNamedAsIs: true },
   charts: [
     gauge('chart.memory', 'quorate_redis_memory_used_bytes', {
       unit: 'bytes',

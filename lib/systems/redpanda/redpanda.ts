@@ -66,6 +66,7 @@ const SELDOM = {
 export const redpanda: System<'partitionCount'> = {
   id: 'redpanda',
   name: 'Redpanda',
+  tried: null,
   charts: [UNDER_REPLICATED, LEADERLESS],
   rules,
   protocol: 'raft',

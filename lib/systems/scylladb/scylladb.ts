@@ -43,6 +43,7 @@ const gossip: Rules<'heard'> = {
 export const scylladb: System = {
   id: 'scylladb',
   name: 'ScyllaDB',
+  tried: null,
   charts: [COMMITS, LAG],
   rules,
   protocol: 'raft',

@@ -35,6 +35,7 @@ const members: Rules = {
 export const serf: System = {
   id: 'serf',
   name: 'Serf',
+  tried: 'Serf 0.8',
   charts: [UNHEARD],
   protocol: 'gossip',
   endpoints: {

@@ -8,7 +8,7 @@ import { createTcpProber } from '#lib/probes/tcp-probe.ts';
 import { asRefusalOfCheck, hasCredentials } from '#lib/runtime/network/gate/credentials.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 
-import { refusalOfMysql } from '../mysql/network/probe.ts';
+import { protocolOf } from './registry.ts';
 import { socketOf } from './socket-of.ts';
 
 type LoginTarget = Exclude<ProbeTarget, { kind: 'client' | 'dns' }>;
@@ -41,17 +41,13 @@ const requestOf = (target: LoginTarget): string => {
   return target.kind === 'grpc' ? target.service : target.request;
 };
 
-/** Kafka pauses by itself, at each node that it turns to. The others have no login. */
-const NOT_PAUSED: readonly string[] = ['kafka', 'ceph', 'any'];
-
 /** Null: it needs no pause. */
 const accessOf = (target: LoginTarget): Access | null => {
   if (target.kind === 'tcp')
     return target.login === undefined ? null : { authorization: target.login.authorization, tls: null };
-  if (target.kind === 'wire' && NOT_PAUSED.includes(target.protocol)) return null;
-  // It has no request without a login.
-  if (target.kind === 'wire' && target.protocol === 'mysql') return target.access;
-  return hasCredentials(target.access) ? target.access : null;
+  const pause = protocolOf(target)?.loginPause;
+  if (pause === 'never') return null;
+  return pause !== undefined || hasCredentials(target.access) ? target.access : null;
 };
 
 /**
@@ -67,7 +63,7 @@ export const createWithLoginPause = <Target extends LoginTarget>(
   const access = accessOf(target);
   if (access === null) return create(target);
   const { host, port, isProxied, isTls } = socketOf(target);
-  const isMysql = target.kind === 'wire' && target.protocol === 'mysql';
+  const pause = protocolOf(target)?.loginPause;
   // Servers log a connection that ends before its TLS handshake.
   const standIn = (isHeartbeat: boolean): Prober =>
     isHeartbeat || isTls || isProxied
@@ -82,7 +78,8 @@ export const createWithLoginPause = <Target extends LoginTarget>(
     caller: options.caller,
     attempts: options.connector.gate.attempts(`${host}:${port}`, access),
     request: requestOf(target),
-    refusalIn: isMysql ? refusalOfMysql : refusalOf,
-    standIn: isMysql ? null : standIn,
+    ...(typeof pause === 'function'
+      ? { refusalIn: pause, standIn: null }
+      : { refusalIn: refusalOf, standIn }),
   });
 };

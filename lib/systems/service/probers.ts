@@ -8,7 +8,6 @@ import { createDnsProber } from '#lib/probes/dns-probe.ts';
 import { withEndpointPause } from '#lib/probes/endpoint-pause.ts';
 import { createGatewayProber } from '#lib/probes/etcd/gateway-probe.ts';
 import { createExchangeProber, createSuccession } from '#lib/probes/exchange-probe.ts';
-import type { Exchange } from '#lib/probes/exchange-probe.ts';
 import { createGrpcProber } from '#lib/probes/grpc-probe.ts';
 import { createHttpProber } from '#lib/probes/http-probe.ts';
 import type { LoginPauseOptions } from '#lib/probes/login-pause.ts';
@@ -20,38 +19,12 @@ import type { QueuedOptions } from '#lib/probes/queued-prober.ts';
 import { createTcpProber } from '#lib/probes/tcp-probe.ts';
 import { createTokenProber } from '#lib/probes/etcd/token-probe.ts';
 
-import { PING, readPong } from '../ceph/ping.ts';
-import { createKafkaProber } from '../kafka/network/probe.ts';
-import { createMongoProber } from '../mongodb/network/probe.ts';
-import { createMysqlProber } from '../mysql/network/probe.ts';
-import { createSerfProber } from '../serf/network/probe.ts';
-import { loadClientRequest } from './clients.ts';
 import { createWithLoginPause } from './logins.ts';
 import { logInAndLeave } from './mysql-login.ts';
+import { loadClientRequest, protocolOf } from './registry.ts';
 import { withTokenRenewal } from './token-renewal.ts';
 
 export type { Flight, Prober, ProberOptions } from '#lib/probes/probe-result.ts';
-
-/**
- * Web servers, Redis and MongoDB each answer this in their own way. It has no `Host` header and isn't a `POST`, either of
- * which Redis logs as an attack.
- */
-const TO_ANY_SERVER: Exchange = {
-  send: 'GET /quorate-detection HTTP/1.0\r\n\r\n',
-  readReply: (received) => (received.length > 4 ? received : null),
-};
-
-/** The systems' own protocols. */
-const WIRE_PROBERS: Readonly<Record<string, (target: WireTarget<never>, options: ProberOptions) => Prober>> =
-  {
-    any: ({ host, port, isTls, access }, options) =>
-      createExchangeProber({ host, port, ...(isTls ? { tls: access } : {}) }, TO_ANY_SERVER, options),
-    ceph: (target, options) => createExchangeProber(target, { send: PING, readReply: readPong }, options),
-    kafka: createKafkaProber,
-    mongodb: createMongoProber,
-    mysql: createMysqlProber,
-    serf: createSerfProber,
-  };
 
 type HeldTarget = Exclude<ProbeTarget, { kind: 'client' }>;
 
@@ -98,16 +71,19 @@ const createProtocolProber = (target: HeldTarget, options: ProberOptions): Probe
       target.access,
       `grpc://${target.host}:${target.port}`,
     );
-  const create = WIRE_PROBERS[target.protocol];
+  const create = protocolOf(target)?.createProber;
   if (create === undefined) throw new Error(`there is no prober for the protocol ${target.protocol}`);
   // A system names only requests of its own protocol.
   return createWithLoginPause(target, (each) => create(each as WireTarget<never>, options), options);
 };
 
+const isRoaming = (target: ProbeTarget): boolean =>
+  target.kind === 'wire' && protocolOf(target)?.isRoaming?.(target.request) === true;
+
 const tlsPlaceOf = (target: HeldTarget): TlsPlace | null => {
   if (target.kind === 'tcp') return target.tls === undefined ? null : { ...target, access: target.tls };
-  // Kafka's other sessions remember how far they have read.
-  if (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member') return null;
+  // A new connection would make it forget how far it has read.
+  if (isRoaming(target)) return null;
   if (target.kind === 'wire' || target.kind === 'grpc') return target.isTls ? target : null;
   if (target.kind === 'dns') return null;
   if (!target.url.startsWith('https:')) return null;
@@ -148,10 +124,8 @@ export const createQueuedProber = (
     timeoutMs,
     queue: () => connector.gate.queue(address, clock, caller),
     slot,
-    // Kafka's prober turns to another broker, and itself awaits what it has sent.
-    closesAtTimeout:
-      closesAtTimeout ||
-      (target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'),
+    // Such a prober itself awaits what it has sent.
+    closesAtTimeout: closesAtTimeout || isRoaming(target),
     open: (onClosed) =>
       withTokenRenewal(createProber(target, { ...options, onReset: onClosed }), target, options),
   });

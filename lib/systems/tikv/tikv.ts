@@ -94,6 +94,8 @@ const SELDOM = { intervalMs: 10_000, timeoutMs: 2000, okStatus: [200] } as const
 export const tikv: System = {
   id: 'tikv',
   name: 'TiKV',
+  tried: null,
+  form: { servesMetrics: true },
   charts: [MARGIN, UNHEARD],
   rules,
   protocol: 'raft',

@@ -102,6 +102,8 @@ const configuration: Rules = {
 export const vault: System = {
   id: 'vault',
   name: 'Vault',
+  tried: 'Vault 1.21, 2.0',
+  form: { needsStore: true },
   charts: [gauge('chart.sealed', 'quorate_vault_sealed'), COMMITS, LAG],
   rules,
   protocol: 'raft',

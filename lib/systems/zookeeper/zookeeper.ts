@@ -186,6 +186,7 @@ const ADMIN = { port: 8080, okStatus: [200] } as const;
 export const zookeeper: System = {
   id: 'zookeeper',
   name: 'ZooKeeper',
+  tried: 'ZooKeeper 3.8, 3.9',
   charts: [
     gauge('chart.outstanding', 'quorate_zookeeper_outstanding_requests'),
     LAG,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { instant, TitleSchema } from '#lib/http/schema.ts';
 import { parseHostPort } from '#lib/model/targets/host-port.ts';
 import { NO_ICMP } from '#lib/model/targets/target-kinds.ts';
+import { systemForm } from '#lib/model/targets/system-form.ts';
 
 import { checkSettings } from '../check-settings.ts';
 import { enteredCredentials } from '../credentials.ts';
@@ -29,6 +30,7 @@ export const AddressReportSchema = z.object({
     z.object({
       kind: z.enum(TARGET_KINDS),
       system: systemName,
+      form: systemForm.optional(),
       /** The name that the cluster must have, if its members also serve others; absent: any. */
       name: z.string().optional(),
       path: z.string(),
@@ -52,6 +54,7 @@ export const AddressReportSchema = z.object({
       reason: z.string(),
       /** The id of the system in whose protocol the login was refused, if that is known. */
       system: z.string().optional(),
+      form: systemForm.optional(),
     })
     .optional(),
   /** MySQL or MariaDB listens there, so a TCP check can take a login. */
@@ -124,6 +127,7 @@ export const AddedTargetsSchema = z.object({
       address: z.string(),
       id: z.string(),
       system: systemName,
+      form: systemForm.optional(),
       addedAt: instant,
       actor: z.string().nullable(),
       /** How many targets a Prometheus server lists; null: not a Prometheus server, or unknown for a past time. */

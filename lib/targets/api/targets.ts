@@ -11,7 +11,7 @@ import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { titleIn } from '#lib/model/titles.ts';
 import { hasReadCheck } from '#lib/detection/plan-clients.ts';
-import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
+import { formOf, systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { AddedTarget } from '../added-target.ts';
 import type { AddressReport } from '../address-report.ts';
@@ -72,10 +72,12 @@ export const probeAddress = async (text: string, credentials?: Credentials): Pro
     .filter((each) => each !== '' && (isLocal(seen.address) || !isLocal(each)));
   return {
     ...seen,
+    missing: seen.missing && { ...seen.missing, form: formOf(seen.missing.system ?? '') },
     monitoredAs: listed === undefined ? undefined : await clusterAt([seen.address, ...listed]),
     found: seen.found.map((finding) => ({
       ...finding,
       system: systemName(finding.kind),
+      form: formOf(finding.kind),
       members: finding.members.map((member) => ({ ...member })),
     })),
   };
@@ -101,6 +103,7 @@ const addedTargetDto = ({
   ...(dependsOn === undefined ? {} : { dependsOn: [...dependsOn] }),
   hasCredentials: Object.keys(credentials).length > 0,
   system: systemName(target.kind),
+  form: formOf(target.kind),
   path: maskQuery(target.path),
   error,
   addedAt: iso(addedAt),

@@ -2,7 +2,7 @@ import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import { ClientError, readError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { MASTER_PATH } from '../master.ts';
 import { definitionOf, OWN_INDEX } from '../own-index.ts';

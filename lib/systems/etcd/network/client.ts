@@ -4,7 +4,7 @@ import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import { ClientError, LoginRefused, readError, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { credentialWanted, etcdReasonIn } from '#lib/probes/etcd/auth.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { requestGateway } from './gateway.ts';
 import type { GatewayResponse } from './gateway.ts';

@@ -3,7 +3,7 @@ import { assertNoChannels } from '#lib/systems/mysql/network/channel-reader.ts';
 import { inSession } from '#lib/systems/mysql/network/session.ts';
 import type { Rows } from '#lib/systems/mysql/network/session.ts';
 import { COMMIT, READ, writeOf } from '#lib/systems/mysql/network/statements.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { STATUS_QUERY } from '../status.ts';
 import type { Variables } from '../status.ts';

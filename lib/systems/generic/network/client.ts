@@ -1,5 +1,5 @@
 import { ClientError, requestHttp, statusError } from '#lib/probes/client-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 /** Sends the user's own request. A member that doesn't lead may refuse or redirect it: the next one is tried then. */
 export const client: SystemClient = {

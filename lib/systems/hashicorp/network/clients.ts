@@ -1,7 +1,7 @@
 import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import { LoginRefused, readError, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt } from '#lib/probes/client-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { consul } from '../consul.ts';
 

@@ -9,7 +9,7 @@ import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { reportIfDue } from '#lib/probes/client-report.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { listBrokers } from '../brokers.ts';
 import { WRITE_TOPIC } from '../kafka.ts';

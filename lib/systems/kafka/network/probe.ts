@@ -7,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
+import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
 import { createKafkaReader } from '../requests.ts';
 import type { KafkaRequest, Voter } from '../requests.ts';
@@ -178,4 +179,12 @@ export const createKafkaProber = (target: KafkaTarget, options: ProberOptions): 
   const isNeeded = (): boolean =>
     !isBroker && clock.mono() - (controllerHeardAt.get(seed) ?? -Infinity) > CONTROLLERS_SILENT_MS;
   return withRelay(direct, createRelayedProber(target, options), isNeeded, clock);
+};
+
+export const kafkaProtocol: WireProtocol = {
+  createProber: createKafkaProber,
+  loadsLibrary: true,
+  // It pauses by itself, at each node that it turns to.
+  loginPause: 'never',
+  isRoaming: (request) => request !== 'member',
 };

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { CLIENT_CHECK } from '#lib/model/targets/client-check.ts';
 import { ClientError, connect, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { MongoError, openSession } from './connection.ts';
 

@@ -3,6 +3,7 @@ import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { SessionKind } from '#lib/probes/session-probe.ts';
+import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
 import { connectMongo, MongoError } from './connection.ts';
 import type { MongoConnection } from './connection.ts';
@@ -35,7 +36,7 @@ const describe: SessionKind['describe'] = (error) => {
 };
 
 /** Sends a command of MongoDB. */
-export const createMongoProber = (target: WireTarget<MongoCommand>, options: ProberOptions): Prober => {
+const createMongoProber = (target: WireTarget<MongoCommand>, options: ProberOptions): Prober => {
   const { request: command } = target;
   // Needs no login, and so shows that a member is alive whatever our password is.
   const access = command === 'hello' ? { ...target.access, authorization: null } : target.access;
@@ -61,4 +62,9 @@ export const createMongoProber = (target: WireTarget<MongoCommand>, options: Pro
     },
     options,
   );
+};
+
+export const mongodbProtocol: WireProtocol = {
+  createProber: createMongoProber,
+  httpHint: 'access MongoDB over HTTP',
 };

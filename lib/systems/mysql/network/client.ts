@@ -1,5 +1,5 @@
 import { ClientError } from '#lib/probes/client-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { SERVER_QUERY } from '../group-status.ts';
 import { assertNoChannels } from './channel-reader.ts';

@@ -9,10 +9,11 @@ import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { SessionKind } from '#lib/probes/session-probe.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
+import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
+import type { MysqlStatus } from '../endpoint.ts';
 import { connectMysql } from './connection.ts';
 import { READERS } from './status-readers.ts';
-import type { MysqlStatus } from './status-readers.ts';
 
 /** Codes by which a server refuses a connection or a query. They show that it is alive, even if it only has no connection to spare. */
 const REFUSED = /^ER_/;
@@ -62,7 +63,7 @@ export const refusalOfMysql = ({
 export const waitOf = ({ bytesRead }: Socket): Wait => (bytesRead === 0 ? 'ungreeted' : 'uncancellable');
 
 /** Queries a database server for its status in a cluster. */
-export const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptions): Prober =>
+const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptions): Prober =>
   createSessionProber(
     target,
     {
@@ -78,3 +79,10 @@ export const createMysqlProber = (target: WireTarget<MysqlStatus>, options: Prob
     },
     options,
   );
+
+export const mysqlProtocol: WireProtocol = {
+  createProber: createMysqlProber,
+  greets: true,
+  loadsLibrary: true,
+  loginPause: refusalOfMysql,
+};

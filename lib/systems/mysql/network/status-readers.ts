@@ -4,18 +4,13 @@ import { hasReplicaSigns as hasGaleraSigns } from '#lib/systems/galera/network/r
 import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
 import type { Variables } from '#lib/systems/galera/status.ts';
 
+import type { MysqlStatus } from '../endpoint.ts';
 import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
 import { COUNTERS_QUERY, LIMITS_QUERY, REFUSED } from '../usage.ts';
 import { createChannelReader } from './channel-reader.ts';
 import type { MysqlConnection } from './connection.ts';
 import { createErrorReader } from './group-errors.ts';
 import { hasReplicaSigns } from './replica-signs.ts';
-
-/**
- * What to ask a database server for, over MySQL's protocol: its status in a cluster of this kind, as JSON. `ping`: nothing, so that
- * it only has to respond.
- */
-export type MysqlStatus = 'ping' | 'galera' | 'group-replication';
 
 const SETTINGS_MS: Ms = 3000;
 const COUNTER_MS: Ms = 10_000;

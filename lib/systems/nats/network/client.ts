@@ -9,7 +9,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { NotPermitted, unlessTurnedAway } from '#lib/systems/service/client-errors.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 import { readOrConnect } from '#lib/systems/service/read-or-connect.ts';
 
 import { greet } from './greeting.ts';

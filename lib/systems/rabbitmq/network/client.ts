@@ -1,7 +1,7 @@
 import { connect } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
 import { unlessTurnedAway } from '#lib/systems/service/client-errors.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 import { readOrConnect } from '#lib/systems/service/read-or-connect.ts';
 
 import { NO_LOGIN, usesTls, withChannel } from './session.ts';

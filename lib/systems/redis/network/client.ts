@@ -9,7 +9,7 @@ import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { NotPermitted, TurnedAway, unlessTurnedAway } from '#lib/systems/service/client-errors.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 import { readOrConnect } from '#lib/systems/service/read-or-connect.ts';
 
 import { login } from '../redis.ts';

@@ -2,13 +2,14 @@ import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
+import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
 import { createAgentReader } from '../agent.ts';
 import type { SerfRequest } from '../agent.ts';
 import { connectSerf, SerfError } from './connection.ts';
 
 /** Asks a Serf agent. One that rejects our token is alive, so that is part of its response. */
-export const createSerfProber = (target: WireTarget<SerfRequest>, options: ProberOptions): Prober =>
+const createSerfProber = (target: WireTarget<SerfRequest>, options: ProberOptions): Prober =>
   createSessionProber(
     target,
     {
@@ -35,3 +36,5 @@ export const createSerfProber = (target: WireTarget<SerfRequest>, options: Probe
     },
     options,
   );
+
+export const serfProtocol: WireProtocol = { createProber: createSerfProber };

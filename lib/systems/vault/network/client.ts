@@ -2,7 +2,7 @@ import { faultWordsIn } from '#lib/model/clusters/stated-fault.ts';
 import { ClientError, LoginRefused, readError, statusError } from '#lib/probes/client-attempt.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
 import { requestExpecting } from '#lib/systems/hashicorp/network/request.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 import { closedAtStandby } from './standby.ts';
 import { hasToken, renewIfDue } from './token.ts';

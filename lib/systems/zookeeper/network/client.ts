@@ -5,7 +5,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { ClientError, connect, exchange, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
-import type { SystemClient } from '#lib/systems/service/clients.ts';
+import type { SystemClient } from '#lib/systems/service/driver.ts';
 
 // The few records of ZooKeeper's protocol (`zookeeper.jute`) that the checks need.
 const OPERATION = { create: 1, exists: 3, setData: 5, auth: 100, closeSession: -11 } as const;

@@ -1,11 +1,25 @@
-import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
+import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
 
-/** The requests that check a system as its clients use it. `clients` in its description says which it has. */
-export interface SystemClient {
-  readonly read?: ClientRequest;
-  readonly write?: ClientRequest;
-}
+import { cephProtocol } from '../ceph/network/probe.ts';
+import { kafkaProtocol } from '../kafka/network/probe.ts';
+import { mongodbProtocol } from '../mongodb/network/probe.ts';
+import { mysqlProtocol } from '../mysql/network/probe.ts';
+import { serfProtocol } from '../serf/network/probe.ts';
+import { anyProtocol } from './any-protocol.ts';
+import type { SystemClient, WireProtocol } from './driver.ts';
+
+/** The network code of the systems in `../registry.ts`, which is pure and can't import it. */
+
+/** By the names that endpoints give them. */
+export const PROTOCOLS: Readonly<Record<string, WireProtocol>> = {
+  any: anyProtocol,
+  ceph: cephProtocol,
+  kafka: kafkaProtocol,
+  mongodb: mongodbProtocol,
+  mysql: mysqlProtocol,
+  serf: serfProtocol,
+};
 
 /** By system. Each is loaded on first use. */
 const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
@@ -34,3 +48,7 @@ export const loadClientRequest = async ({
   write,
 }: ClientTarget): Promise<ClientRequest | undefined> =>
   (await CLIENTS[system]?.())?.[write === null ? 'read' : 'write'];
+
+/** Undefined: it isn't a request in a system's own protocol. */
+export const protocolOf = (target: ProbeTarget): WireProtocol | undefined =>
+  target.kind === 'wire' ? PROTOCOLS[target.protocol] : undefined;

@@ -1,0 +1,17 @@
+import { z } from 'zod';
+
+/** The keys of a cluster in `quorate.yml` that only some systems take. */
+export const OWN_SETTINGS = ['postgresql', 'nats', 'sasl_mechanism', 'exempt_topics'] as const;
+export type OwnSetting = (typeof OWN_SETTINGS)[number];
+
+/** What the dialog that adds or edits a cluster offers for a system. */
+export const systemForm = z.object({
+  settings: z.array(z.enum(OWN_SETTINGS)).optional(),
+  /** Its members serve `/metrics` at the address where they are monitored, so `keepMetrics` is possible. */
+  servesMetrics: z.literal(true).optional(),
+  /** It needs another cluster, so the dialog asks for that at once. */
+  needsStore: z.literal(true).optional(),
+  /** The word “cluster” doesn't fit its name, as for a system that may be a single server. */
+  isNamedAsIs: z.literal(true).optional(),
+});
+export type SystemForm = z.infer<typeof systemForm>;

@@ -32,7 +32,7 @@ const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
   'mysql-group-replication': async () => (await import('../mysql/network/client.ts')).client,
   nats: async () => (await import('../nats/network/client.ts')).client,
   nomad: async () => (await import('../hashicorp/network/clients.ts')).nomadClient,
-  patroni: async () => (await import('../patroni/network/client.ts')).client,
+  patroni: async () => (await import('../postgresql/network/client.ts')).client,
   paxos: async () => (await import('../generic/network/client.ts')).client,
   rabbitmq: async () => (await import('../rabbitmq/network/client.ts')).client,
   raft: async () => (await import('../generic/network/client.ts')).client,

@@ -6,9 +6,9 @@ import { ClientError, connect, failureOf, LoginRefused, refusedRead } from '#lib
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { reportIfDue } from '#lib/probes/client-report.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
-import { LIMITS_QUERY, reportOf } from '#lib/systems/postgresql/limits.ts';
 import type { SystemClient } from '#lib/systems/service/driver.ts';
 
+import { LIMITS_QUERY, reportOf } from '../limits.ts';
 import { translated } from './errors.ts';
 import { NoPassword, withSession } from './session.ts';
 import { write } from './write-check.ts';

@@ -34,7 +34,8 @@ export const clientProbes = (
   members: readonly ProbedMember[],
   { leader, isPrimary, known = () => ({}) }: Circumstances,
 ): ProbeSpec[] => {
-  const { name, scheme, database, writeCheck, readIntervalMs } = cluster;
+  const { name, scheme, writeCheck, readIntervalMs } = cluster;
+  const database = cluster.database?.name ?? cluster.access.database;
   const { clients } = adapter;
   const specOf = (
     node: NodeId,
@@ -60,7 +61,7 @@ export const clientProbes = (
         others: [],
         isTls,
         access: clientAccessOf(cluster, clients),
-        ...(database?.name === undefined ? {} : { database: database.name }),
+        ...(database === undefined ? {} : { database }),
         write: null,
         fallback: null,
         ...more,

@@ -8,6 +8,7 @@ import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import { MAX_NAMED, worstFirst } from './answer.ts';
 import type { ClusterAnswer, Obstacle } from './answer.ts';
@@ -50,6 +51,9 @@ const answerOf = (after: After, group: Group, status: ClusterStatus): PartAnswer
   const outlook = group.outlook();
   const trouble = byState(status, outlook);
   if (trouble !== null || outlook === null) return trouble ?? byNodes(after);
+  const primary = status.leader?.node ?? '';
+  if (status.quorum !== null && !QUORUM[status.quorum.rule].failsOver && after.stops(primary))
+    return no(message('stop.no-failover', { name: after.name, node: primary }));
   const votes = status.quorum === null ? byNodes(after) : byVotes(after, outlook);
   const replicas = byReplicas(after, group, outlook);
   if (replicas === null) return votes;

@@ -16,12 +16,13 @@ import { REPLICATION_FAULTS } from './kinds/replication.ts';
 import { RISKS } from './kinds/risks.ts';
 import { STANDBYS } from './kinds/standbys.ts';
 import { STATED_FAULTS } from './kinds/stated.ts';
-import { STATE_FAULTS, STATE_IMPACTS, STATE_NOTES, STATE_SYMPTOMS } from './kinds/states.ts';
+import { PLANNED_STOPS, STATE_FAULTS, STATE_IMPACTS, STATE_NOTES, STATE_SYMPTOMS } from './kinds/states.ts';
 import { STORAGE_FAULTS } from './kinds/storage.ts';
 import { UNKNOWNS } from './kinds/unknowns.ts';
 
 /** Every kind of finding. Among impacts with the same effect, and among causes, the earlier one counts. */
 export const KINDS = {
+  ...PLANNED_STOPS,
   ...OUTAGES,
   ...PARTIAL_OUTAGES,
   ...STATE_IMPACTS,

@@ -1,3 +1,4 @@
+import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { LogUnit, Protocol } from '#lib/model/clusters/node.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
@@ -42,6 +43,13 @@ export interface Adapter<Own extends string = never> {
   readonly maintenanceAlarms?: RegExp;
   /** Members disappear from the member list while they are down, so every member that was ever listed stays. */
   readonly forgets?: true;
+  /**
+   * Each member lists only itself, its source and its replicas, by addresses that may be wrong. So these are tried before they
+   * count: see `detection/service/neighbors.ts`.
+   */
+  readonly listsNeighbors?: true;
+  /** The states of a replica that show only beside the report of its leader. They replace its own symptoms. */
+  readonly statesBeside?: (replica: Fields, leader: Fields) => readonly StateSeen[];
   /** Members list only the peers that they are connected to. So messages from any other member don't reach them. */
   readonly listsConnected?: true;
   readonly electionTimeoutMs: Ms;
@@ -49,6 +57,8 @@ export interface Adapter<Own extends string = never> {
   readonly joinsClosed?: true;
   /** How long a member may keep reporting a stopped peer as up, or following a stopped leader that it doesn't name. */
   readonly peerSilenceMs: Ms;
+  /** A peer's `lastHeardMs` is the age of a real message, which proves sooner than that whether it is alive. */
+  readonly timesPeers?: true;
   /** What it calls its replication groups; absent: it has none. */
   readonly groups?: GroupUnit;
   /** Each group needs its own majority, which limits the margin. `held`: a member reports only those that it holds. */

@@ -68,6 +68,22 @@ const withPeerStates = (statements: readonly Statement[]): readonly Statement[] 
   });
 };
 
+/** Adds the states of each replica that show only beside the report of its leader. */
+const withStatesBeside = (
+  statements: readonly Statement[],
+  statesBeside: NonNullable<ViewOptions['statesBeside']>,
+  known: (node: NodeId) => Fields,
+): readonly Statement[] =>
+  statements.map((statement) => {
+    const { node, role, states = [] } = statement;
+    const leader = statements.find((each) => each.node === statement.leader);
+    const found =
+      role === 'leader' || leader === undefined ? [] : statesBeside(known(node), known(leader.node));
+    const isExplained = found.some(({ state }) => state?.advances === false);
+    const own = states.filter(({ state }) => !isExplained || state?.is !== 'symptom');
+    return found.length === 0 ? statement : { ...statement, states: [...found, ...own] };
+  });
+
 /** @param leader the last known leader */
 export const createMemberReports = (
   {
@@ -78,6 +94,7 @@ export const createMemberReports = (
     termKind,
     leadership,
     indexPerTerm = false,
+    statesBeside,
     restored,
   }: Pick<
     ViewOptions,
@@ -88,6 +105,7 @@ export const createMemberReports = (
     | 'termKind'
     | 'leadership'
     | 'indexPerTerm'
+    | 'statesBeside'
     | 'restored'
   >,
   leader: () => { readonly node: NodeId; readonly term: Term | null } | null,
@@ -151,12 +169,14 @@ export const createMemberReports = (
         eligible,
       );
       const counted = eligible.counted.filter(({ node }) => counts(node));
-      return POLICIES[leadership].follow(withPeerStates(withIndexes(counted)), {
+      const followed = POLICIES[leadership].follow(withPeerStates(withIndexes(counted)), {
         last: leader(),
         roleSince: (node) => said.get(node)?.roleSince ?? 0,
         reportedAt,
         indexPerTerm,
+        isComplete: members.every(({ node }) => counted.some((each) => each.node === node)),
       });
+      return statesBeside === undefined ? followed : withStatesBeside(followed, statesBeside, readings.known);
     },
     foreign: () => eligible.foreign,
     isRejected: (node) => eligible.rejected.has(node),

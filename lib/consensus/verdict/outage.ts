@@ -21,13 +21,13 @@ const hasOwnAlert = (finding: StoredFinding): boolean =>
 
 /**
  * Whether writes have failed for long enough to raise `WritesFailing`. That doesn't begin while `QuorumLost` or
- * `ClusterSplit` says so, or during a planned failover. Once it has begun, it lasts until writes work again, whatever the cause becomes.
+ * `ClusterSplit` says so, or during a planned failover or stop. Once it has begun, it lasts until writes work again, whatever the cause becomes.
  * @param now wall clock
  */
 export const isOutage = (status: ClusterStatus, before: ClusterStatus | null, now: Ms): boolean => {
   const { findings = [] } = status;
   const effect = effectOf(status);
   if (before?.isOutage === true) return stopsWrites(effect) || effect === 'hides';
-  if (hasFinding(status, 'planned-failover')) return false;
+  if (hasFinding(status, 'planned-failover') || hasFinding(status, 'stopped-on-purpose')) return false;
   return !findings.some(hasOwnAlert) && findings.some((finding) => hasLasted(finding, now));
 };

@@ -71,6 +71,7 @@ export interface ViewOptions {
   readonly slowestMs?: Ms | undefined;
   /** How long a member may keep reporting a stopped peer as up. */
   readonly peerSilenceMs: Ms;
+  readonly timesPeers?: boolean;
   readonly groups?: GroupUnit | undefined;
   readonly groupMajorities?: Adapter['groupMajorities'] | undefined;
   readonly groupsNeedCopy?: boolean;
@@ -88,6 +89,8 @@ export interface ViewOptions {
   readonly indexPerTerm?: boolean;
   /** Whether members list only the peers that they are connected to. */
   readonly listsConnected?: boolean;
+  readonly listsNeighbors?: boolean;
+  readonly statesBeside?: Adapter['statesBeside'] | undefined;
   /** Whether a member with closed ports takes no part, even if it still reports over an old connection. */
   readonly joinsClosed?: boolean;
   readonly members: readonly ViewMember[];
@@ -299,6 +302,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     options.restored,
     rule,
     options.isListed ?? true,
+    options.listsNeighbors,
   );
   const zones = new Map(options.members.map(({ node, zone }) => [node, zone]));
   const quorumOf = createGroupQuorum(rule, zones, membership.voterGroups);
@@ -312,7 +316,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     read: (raw) => {
       const reading = QUORUM[rule].isByView
         ? withAbsent(raw, options.members, reports.resolve)
-        : QUORUM[rule].hasSentinels
+        : QUORUM[rule].hasSentinels || QUORUM[rule].isSelfDeclared
           ? withOutsideMaster(raw, options.members, reports)
           : raw;
       if (!reports.take(reading)) return;

@@ -20,7 +20,7 @@ import { detectionKeys } from './keys.ts';
 import type { nodeKeys } from './keys.ts';
 import { natsLoginOf } from './nats-keys.ts';
 import { checkSetting } from './own-settings.ts';
-import { databaseLoginOf } from './postgresql-keys.ts';
+import { databaseLoginOf, withDatabase } from './postgresql-keys.ts';
 import { readIntervalOf } from './read-check-keys.ts';
 import { withSaslMechanism } from './sasl-keys.ts';
 import { writeCheckOf } from './write-check-keys.ts';
@@ -137,7 +137,8 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
       return { node, address, zone, host, ...(rack === undefined ? {} : { rack }) };
     });
     const { write_check: write, postgresql, system, sasl_mechanism: mechanism } = cluster;
-    const given = access.read(cluster, ['clusters', index]);
+    const read = access.read(cluster, ['clusters', index]);
+    const given = withDatabase(read, cluster.database, system, ['clusters', index], access);
     const own = withSaslMechanism(given, mechanism, system, ['clusters', index], access);
     const ofPostgres =
       postgresql && databaseLoginOf(postgresql, system, ['clusters', index, 'postgresql'], access);

@@ -13,7 +13,7 @@ import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { checkKeys } from './check-keys.ts';
 import { natsKeys } from './nats-keys.ts';
-import { postgresqlKeys } from './postgresql-keys.ts';
+import { databaseKey, postgresqlKeys } from './postgresql-keys.ts';
 import { readCheckKeys } from './read-check-keys.ts';
 import { saslMechanismKey } from './sasl-keys.ts';
 import { writeCheckKeys } from './write-check-keys.ts';
@@ -55,6 +55,7 @@ const clusterKeys = z.strictObject({
   read_check: readCheckKeys,
   write_check: writeCheckKeys,
   postgresql: postgresqlKeys,
+  database: databaseKey,
   nats: natsKeys,
   exempt_topics: z
     .array(z.string().regex(/^[\w.*-]{1,249}$/, 'a topic is 1–249 of a–z A–Z 0–9 . _ - with * for any text'))

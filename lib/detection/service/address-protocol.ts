@@ -10,6 +10,7 @@ import { greetingIn } from '#lib/probes/greetings/greeting.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { PROTOCOLS } from '#lib/systems/service/registry.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
 
 import type { RequestEndpoint } from './query-seed.ts';
 
@@ -70,6 +71,15 @@ const agreesToHttp2 = async (
   }
 };
 
+/** The protocol that is usual at a port, if the server there speaks it. */
+const usualProtocolAt = async (address: HostPort, request: RequestEndpoint): Promise<string | null> => {
+  const [protocol] =
+    Object.entries(PROTOCOLS).find(([, { ports }]) => ports?.includes(portOf(address, 0))) ?? [];
+  if (protocol === undefined) return null;
+  const answer = await request({ ...ANY, protocol }, {});
+  return answer === null || answer.outcome === 'tls' ? protocol : understoodBy(protocol, answer);
+};
+
 /**
  * Finds out how to talk to an address, without being taken for an attacker: it lets the server speak first, and else
  * sends one request that is harmless in every protocol. Never throws.
@@ -98,6 +108,8 @@ export const detectProtocol = async (
   if (protocol === 'ssh')
     return { protocol, error: `${address} is an SSH server; check the port`, isOpen: true };
   if (PROTOCOLS[protocol]?.greets === true) return { protocol, error: null, isOpen: true };
+  const usual = await usualProtocolAt(address, request);
+  if (usual !== null) return { protocol: usual, error: null, isOpen: true };
   const { outcome, body = null, error = null } = (await request(ANY, {})) ?? {};
   if (body !== null) return { protocol: protocolIn(Buffer.from(body)), error: null, isOpen: true };
   // Servers of binary protocols close the connection.

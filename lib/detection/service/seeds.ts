@@ -20,6 +20,8 @@ import type { AskOptions, SystemSearch } from './ask-seed.ts';
 import { createMemberAddresses } from './member-addresses.ts';
 import type { MemberAddresses } from './member-addresses.ts';
 import { withKnown, withUnlisted } from './member-lists.ts';
+import { createNeighbors } from './neighbors.ts';
+import type { Neighbors } from './neighbors.ts';
 import type { SeedAnswer } from './query-seed.ts';
 
 export const foundShape = z.object({
@@ -83,6 +85,7 @@ const MAX_RETRY_MS = 300_000;
 const CONTACTS_MS = 10_000;
 /** How long an answer of the seeds is trusted, unless the members confirm it at their own addresses. */
 const RECHECK_MS = 30_000;
+const EXPLORE_MS = 2000;
 const SAVED = 'seeds ';
 
 interface Open {
@@ -90,6 +93,11 @@ interface Open {
   readonly key: string;
   found: Found | null;
   readonly addresses: MemberAddresses;
+  /** Only if its members list just their neighbors. */
+  neighbors: Neighbors | null;
+  isExploring: boolean;
+  /** What its seeds last gave as the id of the cluster. */
+  groupId: string | null;
   /** While the system is unknown, by address. */
   readonly searches: Map<HostPort, SystemSearch>;
   /** How the last contact failed, and how long the next one waits. */
@@ -255,6 +263,24 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
       retry(entry, RETRY_MS);
     });
 
+  /** Tries the addresses that members list as their neighbors, unless that is under way. */
+  const explore = async (entry: Open, adapter: Adapter, lists: readonly MemberSeen[]): Promise<void> => {
+    if (entry.isExploring) return;
+    const { cluster } = entry;
+    entry.neighbors ??= createNeighbors(
+      cluster.seeds,
+      (address) => askSeed(options, cluster, address, adapter),
+      clock,
+    );
+    entry.isExploring = true;
+    const before = entry.found?.members ?? null;
+    const members = await entry.neighbors.explore(lists, before, entry.groupId);
+    entry.isExploring = false;
+    // Members may have been dropped or restored meanwhile.
+    if (!entry.closed && (entry.found?.members ?? null) === before)
+      put(entry, { system: adapter.id, members, errors: {} });
+  };
+
   const contact = async (entry: Open): Promise<void> => {
     const { cluster } = entry;
     entry.cancel = null;
@@ -269,6 +295,18 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
       null,
     );
     const own = good.filter(({ answer }) => groupOf(answer) === meant);
+    const adapter = own[0]?.answer.adapter;
+    if (adapter?.listsNeighbors === true && cluster.seeds.length > 0) {
+      entry.groupId = meant;
+      entry.lastSearch = null;
+      const lists = own.flatMap(({ answer }) => answer.members ?? []);
+      // The first verdict doesn't wait for addresses that were only guessed.
+      const exploring = explore(entry, adapter, lists);
+      await Promise.race([exploring, new Promise<void>((resolve) => after(EXPLORE_MS, resolve))]);
+      entry.wasContacted = true;
+      if (!entry.closed) entry.cancel = after(RECHECK_MS, () => standBy(entry));
+      return;
+    }
     const standIns = await Promise.all(
       own.map(({ address, answer }) => locate(options, entry, address, answer)),
     );
@@ -335,6 +373,9 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
           addresses: createMemberAddresses(cluster.scheme, (member, error) =>
             onForeignMember(name, member, error),
           ),
+          neighbors: null,
+          isExploring: false,
+          groupId: null,
           searches: new Map(),
           lastSearch: null,
           wasContacted: cluster.via !== undefined,
@@ -363,6 +404,12 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
       if (entry?.found?.members == null || entry.cluster.via !== undefined) return false;
       entry.followedAt = clock.mono();
       const known = entry.found.members;
+      const adapter = systemOf(entry.found.system ?? '');
+      if (adapter?.listsNeighbors === true) {
+        if (dropped.length === 0) void explore(entry, adapter, members);
+        else put(entry, { ...entry.found, members: known.filter(({ id }) => !dropped.includes(id)) });
+        return markSaved(entry);
+      }
       const isMissing = ({ address }: (typeof known)[number]): boolean => missing.includes(address ?? '');
       if (
         isSameByOtherIds(
@@ -371,7 +418,6 @@ export const createSeeds = (options: SeedsOptions): Seeds => {
         )
       )
         return false;
-      const adapter = systemOf(entry.found.system ?? '');
       put(entry, {
         ...entry.found,
         members: withUnlisted(listed(entry, adapter, members, dropped), known, isMissing),

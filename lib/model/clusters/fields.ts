@@ -88,6 +88,10 @@ export interface DeclaredFields {
   replicasNeeded: number;
   /** False: this replica is never one of those. */
   confirmsWrites: boolean;
+  /** The names of the connected replicas that may be one of those. Absent: any replica may. */
+  confirmers: Texts;
+  /** The name that it has in that list. Several replicas may have the same. */
+  replicaName: string;
   /** Voters without data, which confirm no write that asks for a majority. */
   arbiters: Texts;
   /** How many sentinels a failover needs, or else how many standbys. */
@@ -104,6 +108,8 @@ export interface DeclaredFields {
   voterCount: number;
   /** How many voters follow this leader, monitored or not. */
   followerCount: number;
+  /** The hosts of the replicas that it sends its log to, monitored or not. */
+  replicaHosts: Texts;
   /** It has no leader that we see, but needs a majority. */
   needsMajority: boolean;
   /** Each writer with its replicas. The list with the highest `shardsEpoch` counts. */

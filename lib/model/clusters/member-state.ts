@@ -22,6 +22,8 @@ export interface MemberState<Code extends string = string> {
   readonly stops?: 'writes' | 'some-work' | 'failover';
   /** It is deliberate, and some clusters keep it for good. So it is named, but never becomes a fault. */
   readonly mayLast?: true;
+  /** The system itself has stopped these writes, on somebody’s order. That is no outage. */
+  readonly isPlanned?: true;
   /** A message with `nodes` and `count` that says what it means. Absent: a general one. */
   readonly meaning?: Code;
   /** Such a message for the system's own remedy, if there is just one. */

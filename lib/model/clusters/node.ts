@@ -41,6 +41,8 @@ export const QUORUM_RULES = [
   'placement',
   'component',
   'view',
+  'manual',
+  'operator',
 ] as const;
 /** What a cluster needs to keep working; see `quorum-rules.ts`. */
 export type QuorumRule = (typeof QUORUM_RULES)[number];

@@ -8,8 +8,12 @@ export interface QuorumTraits {
   readonly isByView: boolean;
   /** Whether its voters are sentinels, which appoint one of the other members. That one goes on without them. */
   readonly hasSentinels: boolean;
-  /** Whether the member that holds a lock outside of the group leads, and any other one can take over. */
-  readonly isByLock: boolean;
+  /** Whether its leader needs no votes, and any other member can take over. */
+  readonly hasStandbys: boolean;
+  /** Whether a server leads just by being set up that way, so that nothing keeps a second one from taking writes too. */
+  readonly isSelfDeclared: boolean;
+  /** False: nothing is known to replace its leader, so the margin counts only the other members. */
+  readonly failsOver: boolean;
   /** Whether its members are agents, each beside a database that may fail by itself. */
   readonly hasAgents: boolean;
   /** Whether the members that vote also hold all data and take all writes, as in Raft. */
@@ -27,7 +31,9 @@ const VOTERS: QuorumTraits = {
   needsMajority: true,
   isByView: false,
   hasSentinels: false,
-  isByLock: false,
+  hasStandbys: false,
+  isSelfDeclared: false,
+  failsOver: true,
   hasAgents: false,
   isPlainMajority: false,
   hasLeader: 'always',
@@ -44,8 +50,10 @@ export const QUORUM: Readonly<Record<QuorumRule, QuorumTraits>> = {
   flexible: VOTERS,
   'min-isr': VOTERS,
   sentinels: { ...VOTERS, needsMajority: false, hasSentinels: true },
-  standby: { ...VOTERS, needsMajority: false, isByLock: true, hasAgents: true },
-  lease: { ...VOTERS, needsMajority: false, isByLock: true },
+  standby: { ...VOTERS, needsMajority: false, hasStandbys: true, hasAgents: true },
+  lease: { ...VOTERS, needsMajority: false, hasStandbys: true },
+  manual: { ...VOTERS, needsMajority: false, hasStandbys: true, isSelfDeclared: true, failsOver: false },
+  operator: { ...VOTERS, needsMajority: false, hasStandbys: true, isSelfDeclared: true },
   controllers: { ...VOTERS, stopsWithoutLeader: false, stopsWithoutQuorum: false },
   metadata: { ...VOTERS, stopsWithoutLeader: false, hasDataMajorities: true },
   monitors: VOTERS,

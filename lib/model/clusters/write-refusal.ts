@@ -13,6 +13,7 @@ export const REFUSALS = {
   loading: 'writer',
   readonly: 'writer',
   commits: 'writer',
+  unconfirmed: 'writer',
   blocked: 'writer',
   flooded: 'writer',
   leaderless: 'writer',

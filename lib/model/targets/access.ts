@@ -9,6 +9,8 @@ export interface Access {
   readonly http?: HttpOptions;
   /** How to log in to Kafka. Absent: by what the node offers. */
   readonly saslMechanism?: SaslMechanism;
+  /** The database to log in to. Absent: the system's default. */
+  readonly database?: string;
 }
 
 export const SASL_MECHANISMS = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN', 'OAUTHBEARER'] as const;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import type { SeriesName } from '../clusters/fields.ts';
 import type { LimitSeen } from '../risks/limit.ts';
 import type { MemberRisk } from '../risks/standing.ts';
 import type { Ms } from '../time.ts';
@@ -23,6 +24,7 @@ export const CLIENT_REPORT_MS: Ms = 30_000;
 export interface ClientReport {
   readonly limits: readonly LimitSeen[];
   readonly risks?: readonly MemberRisk[];
+  readonly [series: SeriesName]: number;
 }
 
 /** The optional write check of a cluster. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /** The keys of a cluster in `quorate.yml` that only some systems take. */
-export const OWN_SETTINGS = ['postgresql', 'nats', 'sasl_mechanism', 'exempt_topics'] as const;
+export const OWN_SETTINGS = ['postgresql', 'nats', 'sasl_mechanism', 'exempt_topics', 'database'] as const;
 export type OwnSetting = (typeof OWN_SETTINGS)[number];
 
 /** What the dialog that adds or edits a cluster offers for a system. */

@@ -17,6 +17,8 @@ export interface WireProtocol {
   readonly greets?: true;
   /** Its servers answer HTTP, with this text. */
   readonly httpHint?: string;
+  /** Its usual ports. There it is tried first, because its servers log a request in any other protocol. */
+  readonly ports?: readonly number[];
   /** Its library takes a while to load, so it is tried last on an unknown server. */
   readonly loadsLibrary?: true;
   /**

@@ -58,7 +58,7 @@ const quorumOf = (
   part: readonly Member[],
   parts: readonly (readonly Member[])[],
 ): Side['quorum'] => {
-  if (quorum === null || QUORUM[quorum.rule].isByLock) return null;
+  if (quorum === null || QUORUM[quorum.rule].hasStandbys) return null;
   if (verdict.level === 'unknown' || splitLeaders.length > 0) return 'unknown';
   const { rule, margin, quorumSize, voters } = quorum;
   // Enough voters aren't proof: links that nobody reports on may be broken as well.

@@ -9,6 +9,7 @@ import { gapReason } from '../gaps.ts';
 import { groupsWithoutSpare } from '../groups.ts';
 import { about, cause } from '../kind.ts';
 import { membersIn } from '../nodes.ts';
+import { unmonitoredReplicas } from '../replicas.ts';
 import { removedVoters } from '../votes.ts';
 
 /** Causes that leave a cluster healthy. */
@@ -98,6 +99,19 @@ export const NOTES = {
     find: reported(({ view }) => view.hasQuorum && groupsWithoutSpare(view).length > 0),
     why: reported(({ view }) => message('why.few-replicas', { names: groupNames(groupsWithoutSpare(view)) })),
     next: () => message('next.add-replicas'),
+  }),
+  'unmonitored-replicas': cause({
+    meaning: 'Members send their log to more replicas than Quorate has found. The margin leaves those out.',
+    effect: 'none',
+    find: reported((facts) => unmonitoredReplicas(facts).length > 0),
+    why: reported((facts) => {
+      const hosts = unmonitoredReplicas(facts);
+      return message('why.unmonitored-replicas', {
+        count: hosts.length,
+        hosts: [...new Set(hosts)].join(', '),
+      });
+    }),
+    next: ({ name }) => message('next.add-seeds', { name }),
   }),
   assumption: cause({
     meaning: 'The verdict assumes something that Quorate can’t read.',

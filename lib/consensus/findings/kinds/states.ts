@@ -95,6 +95,21 @@ const remedied = (
 };
 
 /** The kinds in this file follow from the table of states that each system has. */
+export const PLANNED_STOPS = {
+  'stopped-on-purpose': impact({
+    meaning:
+      'The system has stopped its leader on somebody’s order, as by fencing. Writes fail, but that pages nobody.',
+    effect: 'stops-writes',
+    find: reported((facts) => {
+      const stopped = membersWhere(facts, ({ state }) => state?.isPlanned === true);
+      return about(stopped.filter((node) => node === facts.view.leader.node));
+    }),
+    say: (_facts, { name }) => worded(message('verdict.stopped-on-purpose', { name })),
+    alerts: [CLUSTER_DEGRADED],
+    next: { none: 'The state that stops it has the remedy.' },
+  }),
+};
+
 export const STATE_IMPACTS = {
   'state-stops-writes': impact({
     meaning: 'The members that take writes report a state in which they accept none.',

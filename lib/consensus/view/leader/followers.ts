@@ -18,6 +18,8 @@ export interface LeadershipEvidence {
   readonly reportedAt: (node: NodeId) => Ms | null;
   /** Log indexes begin again in every term. */
   readonly indexPerTerm: boolean;
+  /** Every member has a current statement. */
+  readonly isComplete?: boolean;
 }
 
 const isNewer = (a: Term | null, b: Term | null): boolean =>

@@ -17,6 +17,7 @@ import {
   followPlacement,
 } from './followers.ts';
 import type { LeadershipEvidence } from './followers.ts';
+import { followPrimary, resolvePrimary } from './primary.ts';
 
 /** Who decides on the leader of a system, and how its members show it. Code never compares the names of policies. */
 interface Policy {
@@ -48,6 +49,13 @@ const ELECTED = {
   followsStopped: 'next-leader',
   hasOneLog: false,
   hasOtherReplicas: false,
+} as const;
+
+const PRIMARY = {
+  ...ELECTED,
+  follow: followPrimary,
+  resolve: resolvePrimary,
+  alwaysStatesTerm: false,
 } as const;
 
 const asStated: Policy['follow'] = (statements) => statements;
@@ -94,6 +102,10 @@ const ALL = {
   lock: { ...ELECTED, follow: followHolder, resolve: resolveHolder, rule: 'standby' },
   /** As `lock`, but members have no data, and only the leader does anything. */
   lease: { ...ELECTED, follow: followLease, resolve: resolveHolder, rule: 'lease' },
+  /** The server that is set up as the primary leads. Nothing is known to replace it. */
+  primary: { ...PRIMARY, rule: 'manual' },
+  /** As `primary`, but an operator promotes a replica if it fails. */
+  operator: { ...PRIMARY, rule: 'operator' },
   /** Members serve clients as long as they are in the primary component. */
   component: {
     ...ELECTED,

@@ -1,10 +1,10 @@
-import { text } from '#lib/consensus/readings/statement.ts';
+import { isStrings, text } from '#lib/consensus/readings/statement.ts';
 import { IDLE } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { isMembers, isPeers } from '#lib/model/clusters/reading.ts';
+import { isMembers, isPeers, statesIn } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 
 const WITHOUT_MASTER: ListedState = {
@@ -13,6 +13,8 @@ const WITHOUT_MASTER: ListedState = {
   meaning: 'state.redis.no-master',
   remedy: 'next.redis.promote',
 };
+
+const isReplica = ({ role }: Fields): boolean => role === 'follower' || role === 'learner' || role === 'peer';
 
 /**
  * Every replica reports its master as a source, since it doesn't know the members. That only holds if all members are
@@ -25,17 +27,24 @@ export const withOutsideMaster = (
   { known, resolve }: { known(node: NodeId): Fields; resolve(id: string): NodeId },
 ): Reading => {
   const { fields } = reading;
-  const master = text(fields.leader);
-  if (fields.role !== 'follower' || master === null) return reading;
+  // A replica that only reads an archive names that.
+  const master = text(fields.leader) ?? (isStrings(fields.sources) ? fields.sources[0] : null) ?? null;
+  if (!isReplica(fields) || master === null) return reading;
   const changed = (changes: Fields): Reading => ({ ...reading, fields: { ...fields, ...changes } });
   const sentinels = members.map(({ node }) => known(node)).filter(({ role }) => role === 'sentinel');
   const isOutside = members.every(
     ({ node }) =>
       node !== resolve(master) &&
-      (node === reading.node || known(node).role === 'follower' || known(node).role === 'sentinel'),
+      (node === reading.node || isReplica(known(node)) || known(node).role === 'sentinel'),
   );
   if (isOutside && sentinels.length === 0 && fields.sources != null)
-    return changed({ role: 'leader', leader: null, states: null, standby: null });
+    return changed({
+      role: 'leader',
+      leader: null,
+      // That it doesn't replicate is reported for the whole standby.
+      states: statesIn(fields.states).filter(({ state }) => state?.is !== 'symptom'),
+      standby: null,
+    });
   const own = { sources: null, runningSources: null };
   const isHeard = sentinels.some(
     ({ peers }) => isPeers(peers) && peers.some(({ id, up }) => id === master && up === true),

@@ -41,6 +41,12 @@ export const rivalsOf = (
     .map(({ node }) => node);
 };
 
+/** Where servers lead just by being set up that way: the others that take writes beside `leader`. */
+export const otherPrimaries = (leader: NodeId | null, own: readonly Statement[]): NodeId[] =>
+  own.flatMap((each) =>
+    each.role === 'leader' && each.leader === each.node && each.node !== leader ? each.node : [],
+  );
+
 /**
  * The servers that were writable at the same time. They are asked in turn, so after a switchover the old primary counts
  * only if it is still writable when asked again.

@@ -51,7 +51,7 @@ const lastKnownIndex = (known: Fields): string | null =>
   integer(known.appliedIndex) ?? integer(known.commitIndex) ?? integer(known.lastIndex);
 
 export const LAG_LIMIT = 1000;
-/** How far behind in bytes a member may be depends on what is written, so only the time counts. */
+/** How far behind in bytes or transactions a replica may be depends on what is written, so only the time counts. */
 const LAG_LIMIT_MS = 10_000;
 
 /** Null while the member only knows the start of an earlier term. */
@@ -88,7 +88,12 @@ export const createMemberNumbers = (
       lastIndex: stated?.lastIndex ?? null,
       lag,
       lagMs,
-      isLagging: lag === null ? null : logUnit === 'byte' ? (lagMs ?? 0) >= LAG_LIMIT_MS : lag > LAG_LIMIT,
+      isLagging:
+        lag === null
+          ? null
+          : logUnit === 'byte' || protocol === 'primary-backup'
+            ? (lagMs ?? 0) >= LAG_LIMIT_MS
+            : lag > LAG_LIMIT,
       performance: stated === undefined ? null : growth.performance(node, known),
       observedAt: stated?.observedAt ?? reports.reportedAt(node),
       lastKnownIndex: lastKnownIndex(known),

@@ -13,7 +13,7 @@ import { createAttendance, nextSize } from './expected-size.ts';
 import { POLICIES } from '../leader/leadership-policy.ts';
 import { createLineage } from './lineage.ts';
 import type { NodeLiveness } from '../liveness.ts';
-import { rivalsOf } from '../leader/split.ts';
+import { otherPrimaries, rivalsOf } from '../leader/split.ts';
 
 /** What members currently say about who they are. */
 export interface IdentityEvidence {
@@ -48,6 +48,7 @@ const REJOINED_MS: Ms = 7000;
 export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null): Identity => {
   const { rule } = POLICIES[adapter.leadership];
   const isElected = QUORUM[rule].needsMajority && !QUORUM[rule].isByView;
+  const { isSelfDeclared } = QUORUM[rule];
   const listsVoters = isElected && reportsMembers(adapter);
   const hasOneLog = POLICIES[adapter.leadership].hasOneLog && adapter.indexPerTerm !== true;
   const attendance = createAttendance();
@@ -90,10 +91,13 @@ export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null)
 
       const leader = status.leader?.state === 'one' ? status.leader.node : null;
       // Any other address was given by mistake.
-      const rivals = rivalsOf(leader, fresh, foreign, listsVoters).filter(
-        (rival) => wereMissing.includes(rival) || members.some(({ node }) => node === rival),
-      );
-      followSplit(leader === null || rivals.length === 0 ? writable : [leader, ...rivals], now);
+      const rivals = [
+        ...rivalsOf(leader, fresh, foreign, listsVoters),
+        ...(isSelfDeclared ? otherPrimaries(leader, fresh) : []),
+      ].filter((rival) => wereMissing.includes(rival) || members.some(({ node }) => node === rival));
+      // A client check can't tell that two addresses lead to one server.
+      const checked = isSelfDeclared ? [] : writable;
+      followSplit(leader === null || rivals.length === 0 ? checked : [leader, ...rivals], now);
       if (splitLeaders !== undefined && !wasSplit)
         emit(
           'cluster.split',

@@ -49,6 +49,7 @@ const grown = (fresh: readonly Statement[], known: Roster): Roster => {
  * @param configured the members by configuration, in case that none reports a list
  * @param restored the status before this monitor restarted
  * @param isListed whether members report who belongs to the group, so that it may differ from the configuration
+ * @param listsNeighbors whether each lists only a part, so that all their lists count
  */
 export const createMembership = (
   reports: MemberReports,
@@ -56,6 +57,7 @@ export const createMembership = (
   restored: ClusterStatus | null,
   rule: QuorumRule,
   isListed: boolean,
+  listsNeighbors = false,
 ): Membership => {
   const known = (isVoter: boolean): NodeId[] =>
     restored?.members
@@ -132,7 +134,7 @@ export const createMembership = (
           .flatMap(listOf);
         // A sentinel that has lost its files meets the other sentinels again, but perhaps none of their servers.
         if (QUORUM[rule].hasSentinels) lists.sort((a, b) => a.length - b.length);
-        listed = lists.at(-1) ?? listed;
+        listed = (listsNeighbors && lists.length > 0 ? lists.flat() : lists.at(-1)) ?? listed;
       }
       unstarted = (listed ?? [])
         .filter(isUnstarted)

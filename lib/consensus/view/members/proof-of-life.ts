@@ -1,4 +1,4 @@
-import type { Statement } from '#lib/consensus/readings/statement.ts';
+import type { StatedPeer, Statement } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -7,6 +7,9 @@ import type { ViewOptions } from '../view.ts';
 
 /** Members don't report their election timeout, and it may be much longer than the one that we assume. */
 const LONGEST_ELECTION_MS: Ms = 30_000;
+
+/** A member may run on for most of our interval after its last heartbeat, and its last message takes time too. */
+const IN_FLIGHT_MS: Ms = 2000;
 
 /** How long a member may follow a leader that has stopped. Without elections, it may do so for ever. */
 const followsSilentMs = (
@@ -31,8 +34,12 @@ export const provesLife = (
   refuses = false,
 ): boolean => {
   const reports = peers.filter(({ id }) => id === node);
-  if (reports.some((peer) => peer.up === true && peer.observedAt >= heardAt + options.peerSilenceMs))
-    return true;
+  const provenUntil = (peer: StatedPeer): Ms =>
+    peer.observedAt -
+    (options.timesPeers === true && peer.lastHeardMs !== null
+      ? peer.lastHeardMs + IN_FLIGHT_MS
+      : options.peerSilenceMs);
+  if (reports.some((peer) => peer.up === true && provenUntil(peer) >= heardAt)) return true;
   if (reports.some((peer) => peer.up === false && peer.observedAt >= heardAt)) return false;
   return leader === node && observedAt >= heardAt + followsSilentMs(options, refuses);
 };

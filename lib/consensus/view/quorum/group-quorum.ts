@@ -96,7 +96,7 @@ export const createGroupQuorum = (
         leader,
         broken,
       });
-    if (QUORUM[rule].isByLock)
+    if (QUORUM[rule].hasStandbys)
       return {
         ...failoverQuorum({
           sentinels: null,

@@ -18,7 +18,7 @@ const connectedOf = (
 ): Side | null => {
   if (quorum === null || running.length <= quorum.alive.optimistic) return { nodes: running, isLed: false };
   if (QUORUM[quorum.rule].isByView && quorum.alive.optimistic === 0) return { nodes: [], isLed: false };
-  if (QUORUM[quorum.rule].isByView || QUORUM[quorum.rule].isByLock) {
+  if (QUORUM[quorum.rule].isByView || QUORUM[quorum.rule].hasStandbys) {
     const outside = new Set(members.filter(({ agrees }) => agrees === false).map(({ node }) => node));
     return { nodes: running.filter((node) => !outside.has(node)), isLed: false };
   }

@@ -30,7 +30,7 @@ export interface WriteRules {
   readonly shards: readonly Shard[] | null;
   /** What couldn't be read, as a case of the message `why.assumes`. */
   readonly assumes: string | null;
-  /** How many replicas a member needs to accept writes. */
+  /** How many of the monitored replicas a member needs to accept writes. */
   replicasNeeded(node: NodeId): number;
   /** Whether a replica may be one of those. */
   confirmsWrites(node: NodeId): boolean;
@@ -43,6 +43,30 @@ interface Reports {
   known(node: NodeId): Reading['fields'];
   resolve(name: string): NodeId;
 }
+
+/**
+ * Matches the replicas that a leader names as able to confirm its writes with the members. Null: no leader names any.
+ * @param read the members that have just reported
+ */
+const confirmersOf = (
+  { known, resolve }: Reports,
+  read: readonly NodeId[],
+  voters: readonly NodeId[],
+): { readonly members: readonly NodeId[]; readonly unmonitored: number } | null => {
+  const names = read.map((node) => known(node).confirmers).find(isStrings);
+  if (names === undefined) return null;
+  const isCascading = (node: NodeId): boolean =>
+    known(resolve(text(known(node).leader) ?? '')).role === 'follower';
+  const weightOf = (node: NodeId): number => Number(read.includes(node) && known(node).standby === 'ready');
+  // Of replicas with the same name, the leader lists those that stream.
+  const replicas = voters.filter((node) => !isCascading(node)).sort((a, b) => weightOf(b) - weightOf(a));
+  const members: NodeId[] = [];
+  for (const name of names) {
+    const found = replicas.find((node) => known(node).replicaName === name && !members.includes(node));
+    if (found !== undefined) members.push(found);
+  }
+  return { members, unmonitored: names.length - members.length };
+};
 
 /** @param fresh the members that have just reported. Without any, the last known settings still hold. */
 export const writeRulesOf = (
@@ -58,6 +82,11 @@ export const writeRulesOf = (
   const missed = all.flatMap(({ unheard }) => (isStrings(unheard) ? [unheard.map(resolve)] : []));
   const arbiters = all.flatMap((fields) => (isStrings(fields.arbiters) ? fields.arbiters.map(resolve) : []));
   const withData = voters.filter((node) => !arbiters.includes(node));
+  const confirmers = confirmersOf(
+    { known, resolve },
+    fresh.map(({ node }) => node),
+    voters,
+  );
   return {
     confirming:
       withData.length === voters.length
@@ -71,8 +100,10 @@ export const writeRulesOf = (
       ? shards.map(({ writer, replicas }) => ({ writer: resolve(writer), replicas: replicas.map(resolve) }))
       : null,
     assumes: all.map(({ assumes }) => text(assumes)).find((each) => each !== null) ?? null,
-    replicasNeeded: (node) => numberOf(known(node).replicasNeeded),
-    confirmsWrites: (node) => known(node).confirmsWrites !== false,
+    replicasNeeded: (node) =>
+      Math.max(0, numberOf(known(node).replicasNeeded) - (confirmers?.unmonitored ?? 0)),
+    confirmsWrites: (node) =>
+      known(node).confirmsWrites !== false && confirmers?.members.includes(node) !== false,
     followersOf: (node) => [known(node).followerCount].find((count) => typeof count === 'number') ?? null,
     refusalOf: (node) => [known(node).refusal].flat().find(isRefusalReason) ?? null,
   };

@@ -35,6 +35,7 @@ export class Gate {
       access.http?.headers,
       access.http?.oauth2,
       access.saslMechanism,
+      access.database,
     ];
     const key = `${address} ${JSON.stringify(login)}`;
     const own = (): Refusals => this.#refusals.get(key, () => new Refusals());

@@ -1,0 +1,98 @@
+import { MAX_LISTED } from '#lib/consensus/readings/rules.ts';
+import { text } from '#lib/consensus/readings/statement.ts';
+import type { Found } from '#lib/detection/plan.ts';
+import type { MemberSeen } from '#lib/model/clusters/reading.ts';
+import { parseHostPort } from '#lib/model/targets/host-port.ts';
+import type { HostPort } from '#lib/model/targets/host-port.ts';
+import type { Clock, Ms } from '#lib/model/time.ts';
+
+import type { SeedAnswer } from './query-seed.ts';
+
+type Members = NonNullable<Found['members']>;
+
+const RETRY_MS: Ms = 5000;
+const MAX_RETRY_MS: Ms = 600_000;
+
+/** Finds the members of a cluster in which each server knows only its source and its replicas. */
+export interface Neighbors {
+  /**
+   * Tries the addresses that are due. Never throws.
+   * @param listed what the servers that were just read have listed, as `systems/neighbors.ts` writes it
+   * @param known the members so far; null: the seeds are members, whether they answer or not
+   * @param groupId the cluster's own id; null: its system has none, or it isn't known
+   */
+  explore(listed: readonly MemberSeen[], known: Members | null, groupId: string | null): Promise<Members>;
+}
+
+const addressOf = ({ id }: MemberSeen): HostPort[] => {
+  const parsed = parseHostPort(id);
+  return parsed.ok ? [parsed.address] : [];
+};
+
+/** A server lists itself with the id of its process. */
+const isOwnEntry = ({ otherId }: MemberSeen): boolean => otherId !== null;
+
+/**
+ * An address becomes a member once a server of the same cluster has answered there, unless that is a member at another address.
+ * Such an address, and one without an answer, is tried again ever more rarely.
+ */
+export const createNeighbors = (
+  seeds: readonly HostPort[],
+  ask: (address: HostPort) => Promise<SeedAnswer>,
+  clock: Pick<Clock, 'mono'>,
+): Neighbors => {
+  const tried = new Map<HostPort, { readonly at: Ms; readonly retryMs: Ms }>();
+
+  const askIfDue = async (address: HostPort): Promise<Extract<SeedAnswer, { ok: true }> | null> => {
+    const { at = -Infinity, retryMs = RETRY_MS / 2 } = tried.get(address) ?? {};
+    if (clock.mono() - at < retryMs) return null;
+    tried.set(address, { at: clock.mono(), retryMs: Math.min(MAX_RETRY_MS, 2 * retryMs) });
+    const answer = await ask(address);
+    return answer.ok ? answer : null;
+  };
+
+  return {
+    explore: async (listed, known, groupId) => {
+      /** Each member's address, and another one by which the servers know it. */
+      const members = new Map<HostPort, string | null>(
+        known === null
+          ? seeds.map((seed) => [seed, null])
+          : known.flatMap(({ address, otherId }) => (address === null ? [] : [[address, otherId]])),
+      );
+      /** Where each process has answered. */
+      const places = new Map<string | null, HostPort>();
+      /** The addresses to try, and whether only a replica can be meant there. */
+      const open = new Map<HostPort, boolean>(
+        [...seeds, ...members.keys()].map((address) => [address, false]),
+      );
+      const note = (entries: readonly MemberSeen[]): void => {
+        for (const entry of entries)
+          for (const address of addressOf(entry)) {
+            if (isOwnEntry(entry) && !places.has(entry.otherId)) places.set(entry.otherId, address);
+            if (!open.has(address) && open.size < MAX_LISTED) open.set(address, entry.isLearner);
+          }
+      };
+      note(listed);
+      const answering = new Set(places.values());
+      for (const [address, isReplica] of open) {
+        if (answering.has(address)) continue;
+        const answer = await askIfDue(address);
+        if (answer === null || (isReplica && answer.fields.role === 'leader')) continue;
+        if (answer.fields.groupId != null && groupId !== null && text(answer.fields.groupId) !== groupId)
+          continue;
+        const place = places.get(answer.self) ?? address;
+        // A seed may be a name that follows the primary, so it gives way once both addresses are members.
+        const [kept, other] =
+          members.has(address) && seeds.includes(place) && !seeds.includes(address)
+            ? [address, place]
+            : [place, address];
+        members.set(kept, kept === other ? (members.get(kept) ?? null) : other);
+        if (kept === other) note(answer.members ?? []);
+        else members.delete(other);
+      }
+      for (const address of tried.keys())
+        if (!open.has(address) || answering.has(address)) tried.delete(address);
+      return [...members].map(([address, otherId]) => ({ id: address, otherId, name: null, address }));
+    },
+  };
+};

@@ -16,7 +16,7 @@ import type { Injection, Repair } from './injections.ts';
 import type { Expectations } from './outcome.ts';
 import { say } from './scene.ts';
 import type { Scene } from './scene.ts';
-import { restartWhenAllowed } from './stops.ts';
+import { restartAll } from './stops.ts';
 
 /** Something that happens to every system. The system's own client shows what follows from it. */
 export interface Fault extends Expectations {
@@ -182,12 +182,12 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'rolling-restart',
-    meaning: 'Each member is restarted in a maintenance, as soon as ok-to-stop allows it. That is harmless.',
+    meaning:
+      'Each member is restarted in a maintenance, as soon as ok-to-stop allows it. A primary that nothing replaces is switched over first. That is harmless.',
     on: 'none',
     mayOnlyPage: [],
     inject: async (_victims, scene) => {
-      for (const member of (await scene.operator.leaderFirst()).toReversed())
-        await restartWhenAllowed([member], scene);
+      await restartAll(scene);
       return () => undefined;
     },
   },

@@ -60,9 +60,12 @@ const watchWrites = async (stop: Omit<Stop, 'to'>, { operator, stops }: Scene): 
  * Takes Quorate at its word during a fault: kills the first member that ok-to-stop allows, or else the first one if there is a margin.
  * @returns the member that is down now
  */
-export const killIfPromised = async (members: readonly Member[], scene: Scene): Promise<Member | null> => {
+export const killIfPromised = async (given: readonly Member[], scene: Scene): Promise<Member | null> => {
   const { operator, watchers } = scene;
   if (operator.writes.at(-1)?.isAccepted !== true) return null;
+  // Where nothing fails over, the margin counts only replicas.
+  const [leader] = operator.system.switchOver === undefined ? [] : await operator.leaderFirst();
+  const members = given.filter((member) => member !== leader);
   const withMargin = watchers.filter(hasMargin);
   const allowed = await Promise.all(members.map((member) => allowing(member, scene)));
   const index = Math.max(
@@ -78,22 +81,14 @@ export const killIfPromised = async (members: readonly Member[], scene: Scene): 
   return member;
 };
 
-/**
- * Restarts the first of some members that gets a yes, as soon as it does, in a maintenance.
- * @throws Error if none gets one, or it doesn't catch up
- */
-export const restartWhenAllowed = async (members: readonly Member[], scene: Scene): Promise<void> => {
+/** @param by the watchers that have allowed it */
+const restartInMaintenance = async (
+  member: Member,
+  by: Stop['by'],
+  scene: Scene,
+  first?: () => Promise<unknown>,
+): Promise<void> => {
   const { operator, watchers } = scene;
-  const findAllowed = async () => {
-    for (const member of members) {
-      const by = await allowing(member, scene);
-      if (by.length > 0) return { member, by: by.map(({ name }) => name) };
-    }
-    return null;
-  };
-  const { member, by } = await eventually('a yes', findAllowed, RECOVERY_MS, 500).catch(async () => {
-    throw new Error(`ok-to-stop gives no yes: ${await reasonsFor(members, scene)}`);
-  });
   const maintenances = await Promise.all(
     watchers.map(async ({ product }) => {
       const body = { host: [member.address], force: true };
@@ -102,6 +97,7 @@ export const restartWhenAllowed = async (members: readonly Member[], scene: Scen
     }),
   );
   const from = Date.now();
+  await first?.();
   await operator.shutDown(member);
   await watchWrites({ member: member.name, by, from }, scene);
   await operator.restart([member]);
@@ -115,4 +111,35 @@ export const restartWhenAllowed = async (members: readonly Member[], scene: Scen
     await eventually(() => `the return of ${JSON.stringify(waiting)}`, isBack, RECOVERY_MS, 500);
     await product.change(`DELETE ${path}`);
   }
+};
+
+/**
+ * Restarts the first of some members that gets a yes, as soon as it does, in a maintenance.
+ * @throws Error if none gets one, or it doesn't catch up
+ */
+export const restartWhenAllowed = async (members: readonly Member[], scene: Scene): Promise<void> => {
+  const findAllowed = async () => {
+    for (const member of members) {
+      const by = await allowing(member, scene);
+      if (by.length > 0) return { member, by: by.map(({ name }) => name) };
+    }
+    return null;
+  };
+  const { member, by } = await eventually('a yes', findAllowed, RECOVERY_MS, 500).catch(async () => {
+    throw new Error(`ok-to-stop gives no yes: ${await reasonsFor(members, scene)}`);
+  });
+  await restartInMaintenance(member, by, scene);
+};
+
+/** Restarts every member, the leader last. Where nothing fails over, ok-to-stop must refuse that one, so it hands over first. */
+export const restartAll = async (scene: Scene): Promise<void> => {
+  const { switchOver } = scene.operator.system;
+  const all = await scene.operator.leaderFirst();
+  const [leader, successor] = all;
+  for (const member of all.slice(switchOver === undefined ? 0 : 1).toReversed())
+    await restartWhenAllowed([member], scene);
+  if (switchOver === undefined || leader === undefined || successor === undefined) return;
+  if ((await allowing(leader, scene)).length > 0)
+    throw new Error('ok-to-stop allows a leader that nothing replaces');
+  await restartInMaintenance(leader, [], scene, () => switchOver(leader, successor, all));
 };

@@ -15,7 +15,7 @@ export const binFolder = (): string =>
   path.join(POSTGRESQL, readdirSync(POSTGRESQL).toSorted().at(-1) ?? '', 'bin');
 
 /** PostgreSQL doesn't run as root. */
-const AS_POSTGRES =
+export const AS_POSTGRES =
   process.getuid?.() === 0
     ? ['setpriv', '--reuid=postgres', '--regid=postgres', '--init-groups', 'env', 'HOME=/tmp']
     : [];

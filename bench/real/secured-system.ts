@@ -57,6 +57,8 @@ export interface SecuredSystem extends Pick<RealSystem, 'id' | 'needs' | 'versio
   readonly limit?: Approach;
   /** Asks a member whether it leads. Absent: all members are equal. */
   readonly leads?: (member: Member) => Promise<boolean>;
+  /** Where nothing fails over: makes another member the leader, as an operator would. The old one may be left stopped. */
+  readonly switchOver?: (from: Member, to: Member, all: readonly Member[]) => Promise<unknown>;
   /** Gives the write check the least rights in the running cluster. @returns the keys of `write_check` */
   readonly writeCheck?: (all: readonly Member[]) => Promise<object>;
   /** Occupies one connection until the server or the signal ends it. Absent: an idle TLS connection does. */

@@ -313,6 +313,8 @@ series:
   quorate_patroni_timeline: PostgreSQL’s timeline.
   quorate_patroni_synchronous_mode: 1 if synchronous mode is on.
   quorate_patroni_sync_standbys: Standbys that aren’t asynchronous.
+  quorate_postgresql_slot_retained_bytes: The most WAL that a replication slot keeps.
+  quorate_postgresql_unarchived_bytes: The WAL that waits while archiving fails.
   quorate_rabbitmq_open_file_descriptors: Open files.
   quorate_rabbitmq_max_file_descriptors: Their limit.
   quorate_rabbitmq_queues_hidden: 1 if there are queues, but Quorate sees none.

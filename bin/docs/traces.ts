@@ -25,6 +25,11 @@ export const TRACES: Readonly<Record<string, Traces>> = {
     left: 'A line for each command at the level `debug`, and a warning for one that isn’t allowed. No session.',
     seen: null,
   },
+  cloudnativepg: {
+    left: 'Each status runs eight queries as the superuser. With a login, a session named `quorate` for each client check.',
+    written: 'the same as in PostgreSQL.',
+    seen: null,
+  },
   cockroachdb: { left: 'No log line for a health check, which counts in its telemetry.', seen: null },
   consul: {
     left: NO_LINES,
@@ -89,6 +94,12 @@ export const TRACES: Readonly<Record<string, Traces>> = {
     seen: '3.0 with PostgreSQL 15',
   },
   paxos: OWN_SERVICE,
+  postgresql: {
+    left: 'One session named `quorate`, which is renewed every 30 s, and a short one for each client check. PostgreSQL logs them only with `log_connections`.',
+    written:
+      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](systems/postgresql.md#write-check) once a minute.',
+    seen: '15 and 18',
+  },
   rabbitmq: {
     left: 'With a login, three log lines for each client check: 18 a minute.',
     written: 'the queue `quorate-write-check` with one message, and three log lines for each write.',

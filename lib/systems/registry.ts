@@ -4,6 +4,7 @@ import type { OwnSetting, SystemForm } from '#lib/model/targets/system-form.ts';
 import { alertmanager } from './alertmanager/alertmanager.ts';
 import { ceph } from './ceph/ceph.ts';
 import { clickhouseKeeper } from './clickhouse-keeper/clickhouse-keeper.ts';
+import { cloudnativepg } from './cloudnativepg/cloudnativepg.ts';
 import { cockroachdb } from './cockroachdb/cockroachdb.ts';
 import { elasticsearch } from './elasticsearch/elasticsearch.ts';
 import { etcd } from './etcd/etcd.ts';
@@ -19,6 +20,7 @@ import { mongodb } from './mongodb/mongodb.ts';
 import { mysqlGroupReplication } from './mysql/group-replication.ts';
 import { nats } from './nats/nats.ts';
 import { patroni } from './patroni/patroni.ts';
+import { postgresql } from './postgresql/postgresql.ts';
 import { rabbitmq } from './rabbitmq/rabbitmq.ts';
 import { redisCluster } from './redis/redis-cluster.ts';
 import { redis } from './redis/redis.ts';
@@ -44,6 +46,7 @@ export const SYSTEMS: readonly System[] = [
   ceph,
   galera,
   mysqlGroupReplication,
+  postgresql,
   kafka,
   consul,
   nomad,
@@ -58,6 +61,7 @@ export const SYSTEMS: readonly System[] = [
   redpanda,
   cockroachdb,
   scylladb,
+  cloudnativepg,
   kafkaExporter,
   kafkaJmx,
 ];

@@ -4,6 +4,8 @@ import type { LimitSeen } from '#lib/model/risks/limit.ts';
 import type { MemberRisk } from '#lib/model/risks/standing.ts';
 import type { ClientReport } from '#lib/model/targets/client-check.ts';
 
+import { segmentStart } from './status.ts';
+
 /** Null if this version lacks it. */
 const setting = (name: string): string => `current_setting('${name}', true)`;
 const bytes = (name: string): string => `pg_size_bytes(${setting(name)})`;
@@ -92,11 +94,8 @@ const transactionIds = ({ oldest, ...usage }: Usage): LimitSeen[] => {
 
 /** A segment's name has its timeline, and its position in two halves. The history of a timeline is archived too, and has none. */
 const unarchivedBytes = ({ archive, position, segmentBytes }: Usage): number => {
-  const [, high, low] =
-    /\b[\dA-F]{8}([\dA-F]{8})([\dA-F]{8})/.exec(`${archive?.failed} ${archive?.archived}`) ?? [];
-  return high === undefined
-    ? 0
-    : position - Number(`0x${high}`) * 2 ** 32 - Number(`0x${low}`) * segmentBytes;
+  const [, name] = /\b[\dA-F]{8}([\dA-F]{16})/.exec(`${archive?.failed} ${archive?.archived}`) ?? [];
+  return name === undefined ? 0 : position - segmentStart(name, segmentBytes);
 };
 
 /** The segment that is being written is kept anyway. */
@@ -129,5 +128,7 @@ export const reportOf = (value: unknown): ClientReport => {
       ...walHolders(usage),
     ],
     risks: risksOf(usage),
+    quorate_postgresql_slot_retained_bytes: Math.max(0, ...(usage.slots ?? []).map(({ held }) => held)),
+    quorate_postgresql_unarchived_bytes: unarchivedBytes(usage),
   };
 };

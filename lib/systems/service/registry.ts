@@ -5,6 +5,7 @@ import { cephProtocol } from '../ceph/network/probe.ts';
 import { kafkaProtocol } from '../kafka/network/probe.ts';
 import { mongodbProtocol } from '../mongodb/network/probe.ts';
 import { mysqlProtocol } from '../mysql/network/probe.ts';
+import { postgresqlProtocol } from '../postgresql/network/probe.ts';
 import { serfProtocol } from '../serf/network/probe.ts';
 import { anyProtocol } from './any-protocol.ts';
 import type { SystemClient, WireProtocol } from './driver.ts';
@@ -18,11 +19,13 @@ export const PROTOCOLS: Readonly<Record<string, WireProtocol>> = {
   kafka: kafkaProtocol,
   mongodb: mongodbProtocol,
   mysql: mysqlProtocol,
+  postgresql: postgresqlProtocol,
   serf: serfProtocol,
 };
 
 /** By system. Each is loaded on first use. */
 const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
+  cloudnativepg: async () => (await import('../postgresql/network/client.ts')).client,
   consul: async () => (await import('../hashicorp/network/clients.ts')).consulClient,
   elasticsearch: async () => (await import('../elasticsearch/network/client.ts')).client,
   etcd: async () => (await import('../etcd/network/client.ts')).client,
@@ -34,6 +37,7 @@ const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
   nomad: async () => (await import('../hashicorp/network/clients.ts')).nomadClient,
   patroni: async () => (await import('../postgresql/network/client.ts')).client,
   paxos: async () => (await import('../generic/network/client.ts')).client,
+  postgresql: async () => (await import('../postgresql/network/client.ts')).client,
   rabbitmq: async () => (await import('../rabbitmq/network/client.ts')).client,
   raft: async () => (await import('../generic/network/client.ts')).client,
   redis: async () => (await import('../redis/network/client.ts')).client,

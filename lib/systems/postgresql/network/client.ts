@@ -11,10 +11,11 @@ import type { SystemClient } from '#lib/systems/service/driver.ts';
 import { LIMITS_QUERY, reportOf } from '../limits.ts';
 import { translated } from './errors.ts';
 import { NoPassword, withSession } from './session.ts';
+import { noteShutdown } from './shutdowns.ts';
 import { write } from './write-check.ts';
 
-/** No slot is left, or the server is starting or stopping. */
-const TAKES_NO_CLIENTS = ['53300', '57P03'];
+const NO_SLOT_LEFT = '53300';
+const STARTING_OR_STOPPING = '57P03';
 
 const READ = 'the read check';
 
@@ -43,7 +44,8 @@ const read: ClientRequest = async (attempt) => {
   const attempts = connector.gate.attempts(`${target.host}:${target.port}`, target.access);
   const standing = attempts.standing(READ, clock.mono(), attempt.caller);
   if (standing !== null) {
-    await connect(attempt);
+    // PostgreSQL begins TLS only on request.
+    await connect({ ...attempt, target: { ...target, isTls: false } });
     return refusedRead(standing, true);
   }
   try {
@@ -61,7 +63,9 @@ const read: ClientRequest = async (attempt) => {
         attempts.refused(READ, refusal, clock.mono());
       return refusedRead(refusal, true);
     }
-    if (cause instanceof DatabaseError && TAKES_NO_CLIENTS.includes(cause.code ?? ''))
+    const code = cause instanceof DatabaseError ? cause.code : undefined;
+    if (code === STARTING_OR_STOPPING) noteShutdown(target, clock.mono());
+    if (code === NO_SLOT_LEFT || code === STARTING_OR_STOPPING)
       return { outcome: 'unreachable', isTurnedAway: true, error };
     throw new ClientError(outcome, error);
   }

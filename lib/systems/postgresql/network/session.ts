@@ -12,36 +12,43 @@ import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
 import type { Attempt } from '#lib/probes/client-attempt.ts';
+import type { Connector } from '#lib/runtime/network/connector.ts';
 
 /** The server asks for a password, and there is none. It doesn't log a client that leaves at this point. */
 export class NoPassword extends ClientError {
   constructor() {
-    super('denied', 'PostgreSQL asks for a password; set postgresql.basic_auth');
+    super('denied', 'PostgreSQL asks for a password, and Quorate has none');
   }
 }
 
 const KEEP_ALIVE_MS: Ms = 5000;
 
-const sslOf = ({ host, access }: ClientTarget): ConnectionOptions => {
+/** A server, and how to log in to it. */
+export type Place = Pick<ClientTarget, 'host' | 'port' | 'isTls' | 'access' | 'database'>;
+
+const isVerified = ({ isTls, access }: Place): boolean => isTls || access.tls !== null;
+
+const sslOf = (place: Place): ConnectionOptions => {
+  const { host, access } = place;
   const name = access.tls?.serverName ?? host;
   return {
-    rejectUnauthorized: false,
+    rejectUnauthorized: isVerified(place),
     ...tlsOptions(access),
     servername: isIP(name) === 0 ? name : undefined,
     checkServerIdentity: (_address, certificate) => checkServerIdentity(name, certificate),
   };
 };
 
-const clientOf = (target: ClientTarget, address: string, socket: Socket, isTls: boolean): Client => {
-  const { username, password } = credentialsOf(target.access.authorization ?? '');
+const clientOf = (place: Place, address: string, socket: Socket, isTls: boolean): Client => {
+  const { username, password } = credentialsOf(place.access.authorization ?? '');
   return new Client({
     host: address,
-    port: target.port,
+    port: place.port,
     user: username || 'quorate',
-    database: target.database ?? 'postgres',
+    database: place.database ?? place.access.database ?? 'postgres',
     // As a function, it keeps the library from using PGPASSWORD and ~/.pgpass.
     password: () => (password === '' ? Promise.reject(new NoPassword()) : Promise.resolve(password)),
-    ssl: isTls && sslOf(target),
+    ssl: isTls && sslOf(place),
     enableChannelBinding: true,
     application_name: 'quorate',
     keepAlive: true,
@@ -50,21 +57,55 @@ const clientOf = (target: ClientTarget, address: string, socket: Socket, isTls: 
   }).on('error', () => undefined);
 };
 
-type Work<T> = (client: Client) => Promise<T>;
+/**
+ * Logs in. With TLS settings or the scheme `https`, this is `sslmode=verify-full`; otherwise, `prefer`.
+ * @param onSocket takes each socket before it connects. The caller must close the last one
+ * @throws ClientError, DatabaseError, or any error of a socket
+ */
+export const logIn = async (
+  place: Place,
+  connector: Connector,
+  signal: AbortSignal,
+  onSocket: (socket: Socket) => void,
+): Promise<Client> => {
+  const connect = async (isTls: boolean): Promise<Client> => {
+    const socket = new Socket().unref();
+    onSocket(socket);
+    const address = await connector.resolve(place.host, place.port, signal);
+    signal.throwIfAborted();
+    connector.watch(socket, address);
+    const client = clientOf(place, address, socket, isTls);
+    await client.connect().catch((cause: unknown) => {
+      setImmediate(() => socket.destroy());
+      throw cause;
+    });
+    return client;
+  };
+  try {
+    return await connect(true);
+  } catch (cause) {
+    const text = messageOf(cause);
+    const lacksTls = text.includes('does not support SSL');
+    if (isVerified(place)) throw lacksTls ? new ClientError('denied', text) : cause;
+    if (!lacksTls && !(codeOf(cause) === '28000' && text.includes('pg_hba'))) throw cause;
+    return connect(false);
+  }
+};
 
-const runSession = async <T>(attempt: Attempt, isTls: boolean, work: Work<T>): Promise<T> => {
-  const { target, connector, signal, keepOpen } = attempt;
-  const socket = new Socket().unref();
+/** Does the work of a client check over a new connection. @throws as `logIn`, or what the work throws */
+export const withSession = async <T>(
+  { target, connector, signal, keepOpen }: Attempt,
+  work: (client: Client) => Promise<T>,
+): Promise<T> => {
+  let socket: Socket | undefined;
   // A proxy accepts connections even where it has no route. A stalled backend outlasts its client and every timeout.
-  keepOpen?.(() => (socket.pending ? null : { isUnreached: socket.bytesRead === 0, wait: 'uncancellable' }));
+  keepOpen?.(() =>
+    socket?.pending === false ? { isUnreached: socket.bytesRead === 0, wait: 'uncancellable' } : null,
+  );
   const timeout = Promise.withResolvers<never>();
   const giveUp = (): void => timeout.reject(new ClientError('unreachable', 'no connection in time'));
   const run = async (): Promise<T> => {
-    const address = await connector.resolve(target.host, target.port, signal);
-    signal.throwIfAborted();
-    connector.watch(socket, address);
-    const client = clientOf(target, address, socket, isTls);
-    await client.connect();
+    const client = await logIn(target, connector, signal, (opened) => (socket = opened));
     try {
       return await work(client);
     } finally {
@@ -74,22 +115,6 @@ const runSession = async <T>(attempt: Attempt, isTls: boolean, work: Work<T>): P
   signal.addEventListener('abort', giveUp);
   return Promise.race([run(), timeout.promise]).finally(() => {
     signal.removeEventListener('abort', giveUp);
-    setImmediate(() => socket.destroy());
+    setImmediate(() => socket?.destroy());
   });
-};
-
-/**
- * Logs in over a new connection. With TLS settings, this is `sslmode=verify-full`; without them, `prefer`.
- * @throws ClientError, DatabaseError, or any error of a socket
- */
-export const withSession = async <T>(attempt: Attempt, work: Work<T>): Promise<T> => {
-  try {
-    return await runSession(attempt, true, work);
-  } catch (cause) {
-    const text = messageOf(cause);
-    const lacksTls = text.includes('does not support SSL');
-    if (attempt.target.access.tls !== null) throw lacksTls ? new ClientError('denied', text) : cause;
-    if (!lacksTls && !(codeOf(cause) === '28000' && text.includes('pg_hba'))) throw cause;
-    return runSession(attempt, false, work);
-  }
 };

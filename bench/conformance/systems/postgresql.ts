@@ -1,0 +1,3 @@
+import { replicatedPostgres } from '../../harness/replicated-postgres.ts';
+
+export const secured = replicatedPostgres('');

@@ -1,0 +1,131 @@
+import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings, text } from '#lib/consensus/readings/statement.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { neighborRules } from '../neighbors.ts';
+import type { System } from '../system.ts';
+
+import { CHARTS } from './charts.ts';
+import { standbyRules, statesBeside } from './standby.ts';
+import type { StandbyField } from './standby.ts';
+import { STATES } from './states.ts';
+
+/** Commits are in order, so one that waits this long holds up all others. */
+const STALLED_MS: Ms = 4000;
+
+const NOT_STREAMING = {
+  stream: 'not streaming',
+  nothing: 'not streaming',
+  both: 'not streaming, archive recovery',
+  archive: 'no primary_conninfo',
+} as const;
+
+/** A server's own status: see `status.ts`. */
+const status: Rules<
+  StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'waiter' | 'waitsFor' | 'waitingSince'
+> = {
+  denial: { json: 'denial' },
+  memberId: { json: 'processId' },
+  otherId: { host: { json: 'address' }, port: { json: 'port' } },
+  groupId: { json: 'systemId' },
+  startedAt: { json: 'startedAt' },
+  version: { json: 'version' },
+  nativeRole: { json: 'role' },
+  role: [
+    { json: 'isDelayed', map: { true: 'learner', false: null } },
+    { json: 'readsFrom', map: { archive: 'learner' }, mapDefault: null },
+    { json: 'role', map: { primary: 'leader', standby: 'follower' } },
+  ],
+  ...neighborRules,
+  term: { json: 'timeline' },
+  termText: { field: 'term' },
+  commitIndex: { json: 'position' },
+  appliedIndex: [{ field: 'commitIndex' }, { json: 'replayed' }],
+  lastIndex: [{ field: 'commitIndex' }, { json: 'received' }],
+  firstIndex: { json: 'oldest' },
+
+  receiver: { json: 'receiver' },
+  // A receiver that fails at once starts again every few seconds, and says for a moment that it streams.
+  isSteady: {
+    derive: ({ receiver }, before) =>
+      receiver != null && (before.role == null || receiver === before.receiver),
+  },
+  stream: [
+    { field: 'isSteady', map: { true: 'streaming', false: null } },
+    { json: 'readsFrom', map: NOT_STREAMING },
+  ],
+  isPaused: { json: 'isPaused' },
+  isDelaying: { json: 'wait', map: { RecoveryApplyDelay: true }, mapDefault: null },
+  ...standbyRules,
+  states: { table: STATES },
+  sources: {
+    derive: ({ nativeRole, leader }) =>
+      nativeRole === 'standby' ? [text(leader) ?? 'restore_command'] : null,
+  },
+  runningSources: {
+    derive: ({ sources, stream }) =>
+      !isStrings(sources) || stream === NOT_STREAMING.archive ? null : stream === 'streaming' ? sources : [],
+  },
+  isPrimaryCluster: { json: 'role', map: { primary: true }, mapDefault: null },
+
+  replicaName: { json: 'name' },
+  replicasNeeded: { json: 'needed' },
+  synchronous: { strings: 'confirmers[*]' },
+  confirmers: {
+    derive: ({ role, synchronous }) => (role !== 'leader' ? null : isStrings(synchronous) ? synchronous : []),
+  },
+  waiter: { json: 'waiting.id' },
+  waitsFor: { json: 'waiting.for' },
+  waitingSince: {
+    derive: ({ waiter, observedAt }, before) =>
+      waiter == null ? null : Number((waiter === before.waiter ? before.waitingSince : null) ?? observedAt),
+  },
+  refusal: {
+    derive: ({ replicasNeeded, confirmers, waitsFor, waitingSince, observedAt }) => {
+      if ((isStrings(confirmers) ? confirmers.length : 0) < Number(replicasNeeded ?? 0)) return 'replicas';
+      if (waitingSince == null || Number(observedAt) - Number(waitingSince) < STALLED_MS) return null;
+      return waitsFor === 'replicas' ? 'unconfirmed' : 'commits';
+    },
+  },
+};
+
+/** PostgreSQL 12 and later with streaming replication, or a single server. */
+export const postgresql: System = {
+  id: 'postgresql',
+  name: 'PostgreSQL',
+  tried: 'PostgreSQL 15, 18',
+  settings: ['database'],
+  form: { isNamedAsIs: true },
+  charts: CHARTS,
+  protocol: 'primary-backup',
+  // One endpoint is one connection. The client checks take turns on a second one.
+  endpoints: {
+    status: {
+      protocol: 'postgresql',
+      request: 'status',
+      isSql: true,
+      parse: 'json',
+      intervalMs: 1000,
+      timeoutMs: 1000,
+    },
+  },
+  liveness: 'status',
+  fields: { status },
+  clients: { writers: 'leader', roleWithoutWrites: 'standby', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'SELECT * FROM pg_stat_activity',
+    replication: 'SELECT * FROM pg_stat_wal_receiver',
+    election: 'SELECT pg_is_in_recovery()',
+  },
+  isProbedAtClientPort: true,
+  termKind: 'timeline',
+  logUnit: 'byte',
+  leadership: 'primary',
+  listsNeighbors: true,
+  statesBeside,
+  forgets: true,
+  electionTimeoutMs: 5000,
+  // PostgreSQL notices a silent replica after `wal_sender_timeout`: 60 s by default.
+  peerSilenceMs: 65_000,
+  timesPeers: true,
+};

@@ -1,0 +1,80 @@
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
+import type { Rules } from '#lib/consensus/readings/rules.ts';
+import type { ListedState } from '#lib/consensus/readings/states.ts';
+import { text } from '#lib/consensus/readings/statement.ts';
+import type { StateSeen } from '#lib/model/clusters/member-state.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { STALE } from './states.ts';
+
+/** Twice the default of `wal_retrieve_retry_interval`, after which a standby tries all of its sources again. */
+const STILL_MS: Ms = 10_000;
+/** Less than this may be the first part of one record, whose rest never came. */
+const RECORD_BYTES = 2 ** 20;
+
+const rebuild = (
+  meaning: ListedState['meaning'] & string,
+  remedy: ListedState['remedy'] & string,
+): ListedState => ({
+  is: 'fault',
+  ...STALE,
+  meaning,
+  remedy,
+  remedyStops: true,
+});
+const OTHER_TIMELINE = rebuild('state.postgresql.other-timeline', 'next.postgresql.other-timeline');
+const WAL_REMOVED = rebuild('state.postgresql.wal-removed', 'next.postgresql.wal-removed');
+const REPLAY_STUCK: ListedState = {
+  is: 'symptom',
+  ...STALE,
+  meaning: 'state.postgresql.replay-stuck',
+  remedy: 'next.postgresql.replay-stuck',
+};
+const SILENT_STREAM: ListedState = {
+  is: 'symptom',
+  ...STALE,
+  meaning: 'state.postgresql.silent-stream',
+  remedy: 'next.postgresql.not-streaming',
+};
+
+export type StandbyField = 'stream' | 'isPaused' | 'isDelaying' | 'stillSince' | 'isStill';
+
+/**
+ * Follows whether replay moves. These rules come after those for `appliedIndex`, and for `stream` and `isPaused`, which
+ * `STANDBY_STATES` reads.
+ */
+export const standbyRules: Rules<StandbyField> = {
+  standby: { field: 'stream', map: { streaming: 'ready' }, mapDefault: 'detached' },
+  stillSince: {
+    derive: ({ appliedIndex, stream, isPaused, observedAt }, before) => {
+      if (stream == null) return null;
+      const isSame =
+        appliedIndex === before.appliedIndex && stream === before.stream && isPaused === before.isPaused;
+      return Number((isSame ? before.stillSince : null) ?? observedAt ?? 0);
+    },
+  },
+  isStill: {
+    derive: ({ stillSince, observedAt }) =>
+      stillSince != null && Number(observedAt) - Number(stillSince) >= STILL_MS,
+  },
+};
+
+/** A position as PostgreSQL writes it. */
+const lsnOf = (position: number): string =>
+  `${Math.floor(position / 2 ** 32).toString(16)}/${(position % 2 ** 32).toString(16)}`.toUpperCase();
+
+/** Why the replay of a standby doesn't move. PostgreSQL says that only in its log, so it follows from the positions. */
+export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary): StateSeen[] => {
+  if (own.isStill !== true || own.isPaused === true || own.isDelaying === true) return [];
+  const isStreaming = own.stream === 'streaming';
+  const [received, replayed] = [Number(own.lastIndex), Number(own.appliedIndex)];
+  const at = `pg_last_wal_replay_lsn: ${lsnOf(replayed)}`;
+  if (received - replayed > (isStreaming ? 0 : RECORD_BYTES) && own.term === primary.term)
+    return [{ words: at, state: REPLAY_STUCK }];
+  if (isStreaming) return replayed < Number(primary.commitIndex) ? [{ words: at, state: SILENT_STREAM }] : [];
+  // An archive may get the next file only much later.
+  if (own.stream === 'no primary_conninfo') return [];
+  if (own.term != null && own.term !== primary.term)
+    return [{ words: `timeline: ${text(own.term)}`, state: OTHER_TIMELINE }];
+  return received < Number(primary.firstIndex ?? 0) ? [{ words: at, state: WAL_REMOVED }] : [];
+};

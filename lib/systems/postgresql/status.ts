@@ -1,0 +1,228 @@
+import { z } from 'zod';
+
+import type { Neighbors } from '../neighbors.ts';
+
+/** The settings last only for the message, which is one transaction. That also suits PgBouncer. */
+const message = (timeoutMs: number, value: string): string =>
+  `SET LOCAL statement_timeout = ${timeoutMs}; SET LOCAL search_path = pg_catalog; SELECT ${value} AS value`.replaceAll(
+    /\n */g,
+    ' ',
+  );
+
+/** One parameter of a connection string. The whole string may have a password, so it never leaves the server. */
+const parameter = (name: string, of: string): string =>
+  `substring(${of} FROM '(?:^|[ ?&])${name} *= *''?([^ ''&,]+)')`;
+const CONNINFO = `current_setting('primary_conninfo')`;
+const IN_URL = '^postgres[a-z]*://(?:.*@)?';
+
+/** What changes all the time, for PostgreSQL 12 and later. It reads only shared memory, and needs `pg_monitor`. */
+export const STATUS_QUERY = message(
+  2000,
+  `CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') AND pg_has_role('pg_read_all_settings', 'USAGE') THEN json_build_object(
+  'startedAt', (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint,
+  'version', current_setting('server_version'),
+  'address', host(inet_server_addr()),
+  'port', current_setting('port')::int,
+  'primary', CASE WHEN NOT pg_is_in_recovery() THEN json_build_object(
+    'position', pg_current_wal_flush_lsn() - '0/0',
+    'walFile', pg_walfile_name(pg_current_wal_lsn()),
+    'standbyNames', current_setting('synchronous_standby_names'),
+    'synchronousCommit', current_setting('synchronous_commit'),
+    'isReadOnly', CASE WHEN current_setting('default_transaction_read_only')::bool THEN (
+      SELECT source IN ('configuration file', 'command line') FROM pg_settings WHERE name = 'default_transaction_read_only'
+    ) ELSE false END,
+    'waiting', (
+      SELECT json_build_object('event', wait_event, 'id', concat(pid, ' ', xact_start)) FROM pg_stat_activity
+      WHERE wait_event ~* '^(SyncRep|WALSync|WALWrite(Lock)?)$' AND backend_type = 'client backend' ORDER BY xact_start LIMIT 1
+    )
+  ) END,
+  'standby', CASE WHEN pg_is_in_recovery() THEN json_build_object(
+    'received', pg_last_wal_receive_lsn() - '0/0',
+    'replayed', pg_last_wal_replay_lsn() - '0/0',
+    'isPaused', pg_is_wal_replay_paused(),
+    'delay', current_setting('recovery_min_apply_delay'),
+    'wait', (SELECT wait_event FROM pg_stat_activity WHERE backend_type = 'startup'),
+    'hasSource', ${CONNINFO} <> '',
+    'hasArchive', current_setting('restore_command') <> '',
+    'host', coalesce(${parameter('host(?:addr)?', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}([^:/?,]+)')),
+    'port', coalesce(${parameter('port', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}[^:/?,]+:([0-9]+)')),
+    'name', coalesce(${parameter('application_name', CONNINFO)}, nullif(current_setting('cluster_name'), ''), 'walreceiver'),
+    'receiver', (
+      SELECT json_build_object('pid', pid, 'status', status, 'timeline', received_tli, 'host', sender_host, 'port', sender_port,
+        'silentMs', extract(epoch FROM clock_timestamp() - last_msg_receipt_time) * 1000)
+      FROM pg_stat_wal_receiver
+    )
+  ) END,
+  'senders', (
+    SELECT json_agg(json_build_object('name', application_name, 'host', host(client_addr), 'state', state, 'sync', sync_state,
+      'isStandby', replay_lsn IS NOT NULL AND NOT EXISTS (
+        SELECT FROM pg_replication_slots WHERE active_pid = pid AND slot_type = 'logical'
+      )) ORDER BY application_name, client_addr)
+    FROM pg_stat_replication
+  )
+) END`,
+);
+
+/** What needs the disk, and so is read only once in a session. `pg_wal` may have very many files, hence the short timeout. */
+export const FILE_QUERIES = {
+  control: message(
+    500,
+    `json_build_object('systemId', (pg_control_system()).system_identifier::text,
+    'timeline', greatest((pg_control_checkpoint()).timeline_id, (pg_control_recovery()).min_recovery_end_timeline))`,
+  ),
+  wal: message(
+    500,
+    `(SELECT json_build_object('oldest', min(substr(name, 9)), 'segmentBytes', pg_size_bytes(current_setting('wal_segment_size')))
+    FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$')`,
+  ),
+} as const;
+
+const Standby = z.object({
+  received: z.number().nullable(),
+  replayed: z.number().nullable(),
+  isPaused: z.boolean(),
+  delay: z.string(),
+  wait: z.string().nullable(),
+  hasSource: z.boolean(),
+  hasArchive: z.boolean(),
+  host: z.string().nullable(),
+  port: z.string().nullable(),
+  name: z.string(),
+  receiver: z
+    .object({
+      pid: z.number(),
+      status: z.string(),
+      timeline: z.number().nullable(),
+      host: z.string().nullable(),
+      port: z.number().nullable(),
+      silentMs: z.number().nullable(),
+    })
+    .nullable(),
+});
+const Primary = z.object({
+  position: z.number(),
+  walFile: z.string(),
+  standbyNames: z.string(),
+  synchronousCommit: z.string(),
+  isReadOnly: z.boolean(),
+  waiting: z.object({ event: z.string(), id: z.string() }).nullable(),
+});
+const Row = z.object({
+  startedAt: z.number(),
+  version: z.string(),
+  address: z.string().nullable(),
+  port: z.number(),
+  primary: Primary.nullable(),
+  standby: Standby.nullable(),
+  senders: z
+    .array(
+      z.object({
+        name: z.string(),
+        host: z.string().nullable(),
+        state: z.string(),
+        sync: z.string(),
+        isStandby: z.boolean(),
+      }),
+    )
+    .nullable(),
+});
+type Row = z.infer<typeof Row>;
+
+/** A managed server may withhold any of it. */
+const Files = z.object({
+  control: z.object({ systemId: z.string(), timeline: z.number() }).nullable().catch(null),
+  wal: z.object({ oldest: z.string(), segmentBytes: z.number() }).nullable().catch(null),
+});
+type Files = z.infer<typeof Files>;
+
+export const DEFAULT_PORT = 5432;
+
+/** Where a WAL segment begins. @param name the last 16 digits of its file */
+export const segmentStart = (name: string, segmentBytes: number): number =>
+  Number(`0x${name.slice(0, 8)}`) * 2 ** 32 + Number(`0x${name.slice(8, 16)}`) * segmentBytes;
+
+/** The timeline in the name of a WAL file. */
+export const timelineOf = (walFile: string): number => Number(`0x${walFile.slice(0, 8)}`);
+
+/** How many standbys a commit waits for, by `synchronous_standby_names` (its grammar is in syncrep_gram.y). */
+export const standbysNeeded = (names: string): number =>
+  names.trim() === '' ? 0 : Number(/^\s*(?:first|any)?\s*(\d+)\s*\(/i.exec(names)?.[1] ?? 1);
+
+const primaryOf = (primary: z.infer<typeof Primary>, { senders }: Row, { wal }: Files) => {
+  const { position, walFile, standbyNames, synchronousCommit, isReadOnly, waiting } = primary;
+  const needed = /^(?:off|local)$/.test(synchronousCommit) ? 0 : standbysNeeded(standbyNames);
+  const confirmers = (senders ?? []).filter(
+    ({ sync, state }) => sync !== 'async' && /^(?:streaming|stopping)$/.test(state),
+  );
+  const waitsFor = waiting?.event === 'SyncRep' ? 'replicas' : 'commits';
+  return {
+    role: 'primary',
+    timeline: timelineOf(walFile),
+    position,
+    oldest: wal && segmentStart(wal.oldest, wal.segmentBytes),
+    needed,
+    confirmers: confirmers.map(({ name }) => name),
+    isReadOnly,
+    // A long transaction may wait for the disk again and again, but then the position moves.
+    waiting: waiting && { for: waitsFor, id: waitsFor === 'replicas' ? waiting.id : String(position) },
+  };
+};
+
+const standbyOf = (standby: z.infer<typeof Standby>, { control }: Files) => {
+  const { received, replayed, isPaused, delay, wait, hasSource, hasArchive, name, receiver } = standby;
+  const isStreaming = receiver?.status === 'streaming';
+  // The last record may have arrived only in part, even from an idle primary.
+  const isCaughtUp = isStreaming && /^RecoveryWal(?:Stream|All)$/.test(wait ?? '');
+  const last = Math.max(received ?? 0, replayed ?? 0);
+  return {
+    role: 'standby',
+    timeline: (isStreaming ? receiver.timeline : null) ?? control?.timeline ?? null,
+    received: last,
+    replayed: isCaughtUp ? last : replayed,
+    receiver: isStreaming ? receiver.pid : null,
+    readsFrom: hasSource ? (hasArchive ? 'both' : 'stream') : hasArchive ? 'archive' : 'nothing',
+    isPaused,
+    isDelayed: delay !== '0',
+    wait,
+    name,
+  };
+};
+
+const neighborsOf = ({ port, standby, senders }: Row): Neighbors => {
+  const { receiver = null, hasSource = false } = standby ?? {};
+  return {
+    port,
+    source: hasSource
+      ? {
+          host: receiver?.host ?? standby?.host ?? '',
+          port: receiver?.port ?? Number(standby?.port ?? DEFAULT_PORT),
+          isHeard: receiver?.status === 'streaming',
+          lastHeardMs: receiver?.silentMs == null ? null : Math.max(0, Math.round(receiver.silentMs)),
+        }
+      : null,
+    replicaHosts: (senders ?? []).flatMap(({ host, isStandby }) => (isStandby ? (host ?? 'localhost') : [])),
+  };
+};
+
+/**
+ * What the rules in `postgresql.ts` read.
+ * @param value that of `STATUS_QUERY`
+ * @param files those of `FILE_QUERIES`, by their names
+ * @throws ZodError if the value is something else
+ */
+export const statusOf = (value: unknown, files: unknown): object => {
+  const [row, read] = [Row.parse(value), Files.parse(files)];
+  const { startedAt, version, address, port, primary, standby } = row;
+  return {
+    systemId: read.control?.systemId ?? null,
+    // Nothing else tells copies of one database apart.
+    processId: String(startedAt),
+    startedAt: Math.round(startedAt / 1000),
+    version: version.split(' ')[0],
+    address,
+    port,
+    ...(primary && primaryOf(primary, row, read)),
+    ...(standby && standbyOf(standby, read)),
+    neighbors: neighborsOf(row),
+  };
+};

@@ -305,6 +305,7 @@ series:
   quorate_etcd_wal_fsync_duration_seconds: A histogram of syncs of the log, as `_bucket`, `_sum` and `_count`.
   quorate_kafka_brokers: Brokers that kafka_exporter sees.
   quorate_mongodb_last_write_timestamp_seconds: The last write of a member that isn’t hidden.
+  quorate_mysql_replica_lag_seconds: The largest `Seconds_Behind_Source` of its channels.
   quorate_nats_healthy: 1 if the server’s health check passes.
   quorate_nats_meta_peers_unheard: Peers of the meta group that its leader doesn’t hear; 0 on other servers.
   quorate_nats_slow_consumers_total: Slow consumers since its start.

@@ -72,6 +72,11 @@ export const TRACES: Readonly<Record<string, Traces>> = {
       'the database `quorate` with one document. An oplog entry and three lines in the primary’s log for each write.',
     seen: '8.3',
   },
+  mysql: {
+    left: `Two connections, and a short one for each client check. ${UNRESOLVED}`,
+    written: 'a row of `quorate.write_check` for each source, and an entry in the binary log for each write.',
+    seen: 'MySQL 9.6, MariaDB 10.11',
+  },
   'mysql-group-replication': {
     left: `Two open connections. ${UNRESOLVED}`,
     written: 'one row of `quorate.write_check`, and an entry in the binary log for each write.',

@@ -18,6 +18,7 @@ import { kafka } from './kafka/kafka.ts';
 import { kubernetesControllers } from './kubernetes/controllers.ts';
 import { mongodb } from './mongodb/mongodb.ts';
 import { mysqlGroupReplication } from './mysql/group-replication.ts';
+import { mysql } from './mysql/replication/mysql.ts';
 import { nats } from './nats/nats.ts';
 import { patroni } from './patroni/patroni.ts';
 import { postgresql } from './postgresql/postgresql.ts';
@@ -46,6 +47,7 @@ export const SYSTEMS: readonly System[] = [
   ceph,
   galera,
   mysqlGroupReplication,
+  mysql,
   postgresql,
   kafka,
   consul,

@@ -32,6 +32,7 @@ const CLIENTS: Readonly<Record<string, () => Promise<SystemClient>>> = {
   galera: async () => (await import('../galera/network/client.ts')).client,
   kafka: async () => (await import('../kafka/network/client.ts')).client,
   mongodb: async () => (await import('../mongodb/network/client.ts')).client,
+  mysql: async () => (await import('../mysql/network/client.ts')).replicationClient,
   'mysql-group-replication': async () => (await import('../mysql/network/client.ts')).client,
   nats: async () => (await import('../nats/network/client.ts')).client,
   nomad: async () => (await import('../hashicorp/network/clients.ts')).nomadClient,

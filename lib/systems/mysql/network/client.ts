@@ -10,11 +10,31 @@ import { COMMIT, READ, writeOf } from './statements.ts';
 const MEMBERS =
   'SELECT MEMBER_ID, MEMBER_STATE, MEMBER_ROLE FROM performance_schema.replication_group_members';
 
-export const client: SystemClient = {
-  read: inSession(async ({ rows }) => {
-    await rows(READ);
+const read = inSession(async ({ rows }) => {
+  await rows(READ);
+  return {};
+});
+
+/** For a source with replicas. */
+export const replicationClient: SystemClient = {
+  read,
+  write: inSession(async (connection, attempt) => {
+    const { rows } = connection;
+    const statement = writeOf(attempt);
+    // A write at a replica would be an errant transaction.
+    await assertNoChannels(connection, attempt.clock);
+    const [[isReadOnly = '', serverId = ''] = []] = await rows('SELECT @@read_only, @@server_id');
+    // That setting doesn't stop a user with enough privileges.
+    if (!/^(?:0|OFF)$/.test(isReadOnly)) throw new ClientError('failed', 'it is read-only');
+    await rows(statement(serverId));
+    await rows(COMMIT);
     return {};
   }),
+};
+
+/** For Group Replication. */
+export const client: SystemClient = {
+  read,
   write: inSession(async (connection, attempt) => {
     const { rows } = connection;
     const statement = writeOf(attempt);

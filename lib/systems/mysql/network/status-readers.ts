@@ -1,44 +1,16 @@
-import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Clock } from '#lib/model/time.ts';
 import type { Session } from '#lib/probes/session-probe.ts';
 import { hasReplicaSigns as hasGaleraSigns } from '#lib/systems/galera/network/replica-signs.ts';
 import { createStatusReader, SETTINGS_QUERY, STATUS_QUERY } from '#lib/systems/galera/status.ts';
-import type { Variables } from '#lib/systems/galera/status.ts';
 
 import type { MysqlStatus } from '../endpoint.ts';
 import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
-import { COUNTERS_QUERY, LIMITS_QUERY, REFUSED } from '../usage.ts';
 import { createChannelReader } from './channel-reader.ts';
 import type { MysqlConnection } from './connection.ts';
 import { createErrorReader } from './group-errors.ts';
+import { atMostEvery, createUsageReader, SETTINGS_MS, variablesOf } from './readings.ts';
 import { hasReplicaSigns } from './replica-signs.ts';
-
-const SETTINGS_MS: Ms = 3000;
-const COUNTER_MS: Ms = 10_000;
-const LIMITS_MS: Ms = 60_000;
-
-/** Repeats the last result of a read until it is this old. */
-const atMostEvery = <Result>(ms: Ms, clock: Clock, read: () => Promise<Result>): (() => Promise<Result>) => {
-  let last: { readonly at: Ms; readonly result: Result } | null = null;
-  return async () => {
-    if (last === null || clock.mono() - last.at >= ms) last = { at: clock.mono(), result: await read() };
-    return last.result;
-  };
-};
-
-const variablesOf = async ({ rows }: MysqlConnection, query: string): Promise<Variables> =>
-  new Map((await rows(query)).map(([name = '', value = '']) => [name, value]));
-
-const createUsageReader = (connection: MysqlConnection, clock: Clock): (() => Promise<object>) => {
-  const settings = atMostEvery(LIMITS_MS, clock, () => variablesOf(connection, LIMITS_QUERY));
-  return atMostEvery(COUNTER_MS, clock, async () => {
-    const usage = new Map([...(await settings()), ...(await variablesOf(connection, COUNTERS_QUERY))]);
-    const refused = usage.get(REFUSED);
-    return {
-      usage: Object.fromEntries(usage),
-      refusedClients: refused === undefined ? null : Number(refused),
-    };
-  });
-};
+import { createReplicationReader } from './replication-reader.ts';
 
 /** How to read each kind of status over a new connection. */
 export const READERS: Readonly<
@@ -63,6 +35,7 @@ export const READERS: Readonly<
       };
     };
   },
+  replication: createReplicationReader,
   'group-replication': async (connection, clock) => {
     const readChannels = await createChannelReader(connection, clock);
     const readError = createErrorReader(connection, clock);

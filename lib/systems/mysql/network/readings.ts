@@ -1,0 +1,40 @@
+import type { Clock, Ms } from '#lib/model/time.ts';
+
+import { COUNTERS_QUERY, LIMITS_QUERY, REFUSED } from '../usage.ts';
+import type { MysqlConnection } from './connection.ts';
+
+export const SETTINGS_MS: Ms = 3000;
+export const COUNTER_MS: Ms = 10_000;
+const LIMITS_MS: Ms = 60_000;
+
+/** Repeats the last result of a read until it is this old. */
+export const atMostEvery = <Result>(
+  ms: Ms,
+  clock: Clock,
+  read: () => Promise<Result>,
+): (() => Promise<Result>) => {
+  let last: { readonly at: Ms; readonly result: Result } | null = null;
+  return async () => {
+    if (last === null || clock.mono() - last.at >= ms) last = { at: clock.mono(), result: await read() };
+    return last.result;
+  };
+};
+
+export const variablesOf = async (
+  { rows }: MysqlConnection,
+  query: string,
+): Promise<ReadonlyMap<string, string>> =>
+  new Map((await rows(query)).map(([name = '', value = '']) => [name, value]));
+
+/** Reads what `usageRules` need. */
+export const createUsageReader = (connection: MysqlConnection, clock: Clock): (() => Promise<object>) => {
+  const settings = atMostEvery(LIMITS_MS, clock, () => variablesOf(connection, LIMITS_QUERY));
+  return atMostEvery(COUNTER_MS, clock, async () => {
+    const usage = new Map([...(await settings()), ...(await variablesOf(connection, COUNTERS_QUERY))]);
+    const refused = usage.get(REFUSED);
+    return {
+      usage: Object.fromEntries(usage),
+      refusedClients: refused === undefined ? null : Number(refused),
+    };
+  });
+};

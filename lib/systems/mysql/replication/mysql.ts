@@ -1,0 +1,99 @@
+import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { isStrings } from '#lib/consensus/readings/statement.ts';
+import type { Ms } from '#lib/model/time.ts';
+import { COMMITS, gauge, LAG } from '#lib/systems/key-charts.ts';
+import { neighborRules } from '#lib/systems/neighbors.ts';
+import type { System } from '#lib/systems/system.ts';
+
+import { channelRules } from '../channels.ts';
+import { mysqlEndpoint } from '../endpoint.ts';
+import { usageRules } from '../usage.ts';
+import { STATES, statesBeside } from './states.ts';
+
+/** Commits are in order, so one that waits this long holds up all others. */
+const STALLED_MS: Ms = 4000;
+const BEHIND_SECONDS = 10;
+
+/** A server's own status: see `status.ts`. */
+const status: Rules<'isWritable' | 'own' | 'origins' | 'clients' | 'waiter' | 'waitingSince'> = {
+  denial: { json: 'denial' },
+  memberId: { json: 'id' },
+  nativeRole: { json: 'role' },
+  isWritable: { json: 'isWritable' },
+  role: [
+    { json: 'role', map: { source: 'leader', replica: null } },
+    { json: 'isDelayed', map: { true: 'learner', false: null } },
+    { field: 'isWritable', map: { true: 'peer', false: 'follower' } },
+  ],
+  standby: [
+    { json: '[?isWritable=true].isSwitchedOff', map: { true: 'unfit', false: null } },
+    { json: 'isRunning', map: { true: 'ready', false: 'detached' } },
+  ],
+  ...neighborRules,
+  states: { table: STATES },
+  ...channelRules,
+  lastError: { json: 'lastError' },
+  isPrimaryCluster: { json: 'role', map: { source: true, replica: null } },
+
+  commitIndex: { json: '[?role=source].position' },
+  appliedIndex: { json: 'position' },
+  own: { strings: 'own[*]' },
+  origins: { strings: 'origins[*]' },
+  positions: { derive: ({ origins }) => (isStrings(origins) && origins.length > 0 ? origins : null) },
+  quorate_mysql_replica_lag_seconds: { json: 'lagSeconds' },
+  obstacle: {
+    derive: ({ role, quorate_mysql_replica_lag_seconds: seconds }) =>
+      role !== 'learner' && Number(seconds) >= BEHIND_SECONDS ? 'behind' : null,
+  },
+
+  replicasNeeded: { json: 'semiSync.needed' },
+  confirmsWrites: { json: 'confirmsWrites' },
+  clients: { json: 'semiSync.clients' },
+  waiter: { json: 'semiSync.waiting' },
+  waitingSince: {
+    derive: ({ waiter, observedAt }, before) =>
+      waiter == null ? null : Number((waiter === before.waiter ? before.waitingSince : null) ?? observedAt),
+  },
+  refusal: {
+    derive: ({ clients, replicasNeeded, waitingSince, observedAt }) => {
+      if (Number(clients) < Number(replicasNeeded)) return 'replicas';
+      return waitingSince != null && Number(observedAt) - Number(waitingSince) >= STALLED_MS
+        ? 'unconfirmed'
+        : null;
+    },
+  },
+  ...usageRules,
+};
+
+/** MySQL 5.7 and MariaDB 10.5 and later with asynchronous or semi-synchronous replication, or a single server. */
+export const mysql: System = {
+  id: 'mysql',
+  name: 'MySQL or MariaDB',
+  tried: 'MySQL 9.6, MariaDB 10.11',
+  form: { isNamedAsIs: true },
+  charts: [COMMITS, LAG, gauge('chart.lag', 'quorate_mysql_replica_lag_seconds', { unit: 'seconds' })],
+  protocol: 'primary-backup',
+  endpoints: {
+    status: mysqlEndpoint('replication'),
+    // The status needs locks, which a thread that waits for the disk may hold.
+    ping: mysqlEndpoint('ping'),
+  },
+  liveness: 'ping',
+  fields: { status },
+  clients: { writers: 'leader', roleWithoutWrites: 'replica', hasRead: true, write: 'own' },
+  commands: {
+    requests: 'SHOW PROCESSLIST',
+    replication: 'SHOW REPLICA STATUS',
+    election: 'SHOW REPLICA STATUS',
+  },
+  isProbedAtClientPort: true,
+  termKind: 'epoch',
+  leadership: 'primary',
+  listsNeighbors: true,
+  statesBeside,
+  forgets: true,
+  electionTimeoutMs: 5000,
+  // A replica notices a silent source after `replica_net_timeout`: 60 s by default.
+  peerSilenceMs: 65_000,
+  timesPeers: true,
+};

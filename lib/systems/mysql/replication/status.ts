@@ -1,0 +1,152 @@
+import type { Neighbors } from '#lib/systems/neighbors.ts';
+
+import { channelsOf, errorTextOf } from '../channels.ts';
+import type { NamedRow } from '../channels.ts';
+import { committedInMariadb, committedInMysql } from './gtids.ts';
+import type { Committed } from './gtids.ts';
+
+/** None of these needs privileges. `SHOW VARIABLES` would cut the GTIDs short. */
+export const SERVER_QUERIES = {
+  mysql:
+    'SELECT @@read_only AS read_only, @@server_uuid AS uuid, @@gtid_mode AS mode, @@GLOBAL.gtid_executed AS executed',
+  mariadb: 'SELECT @@read_only AS read_only, @@gtid_binlog_state AS logged, @@gtid_slave_pos AS replicated',
+} as const;
+export const SETTINGS_QUERY = `SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync%' OR Variable_name IN
+  ('server_id', 'hostname', 'port', 'gtid_domain_id', 'log_slave_updates', 'wsrep_on', 'group_replication_group_name')`;
+export const SEMI_SYNC_QUERY = "SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync%'";
+/** Without the privilege PROCESS, it has no rows. `SHOW REPLICAS` would need one that also allows reading all changes. */
+export const REPLICAS_QUERY =
+  "SELECT HOST FROM information_schema.PROCESSLIST WHERE COMMAND LIKE 'Binlog Dump%' ORDER BY HOST";
+
+/** Clients give up before a longer timeout, so the fallback to asynchronous replication doesn't help them. */
+const ENDLESS_MS = 60_000;
+
+/** The results of those queries. Names are in lower case, and have `source` and `replica` for the older words. */
+export interface Readings {
+  readonly server: NamedRow;
+  readonly settings: NamedRow;
+  readonly semiSync: NamedRow;
+  readonly channels: readonly NamedRow[];
+  readonly replicas: readonly string[];
+  /** How long ago a channel last received something; null: it hasn't since we first looked. */
+  readonly lastHeardMs: number | null;
+}
+
+/** A row with its names as in `Readings`. */
+export const renamed = (entries: Iterable<readonly [string, string]>): NamedRow =>
+  Object.fromEntries(
+    [...entries].map(([name, value]) => [
+      name.toLowerCase().replace('master', 'source').replace('slave', 'replica'),
+      value,
+    ]),
+  );
+
+const isOn = (value = ''): boolean => !/^(?:0|off|)$/i.test(value);
+
+/** Why this server isn't one for this system; null: it is. */
+export const otherSystemOf = ({
+  wsrep_on: galera,
+  group_replication_group_name: group = '',
+}: NamedRow): string | null => {
+  if (isOn(galera)) return 'it is a member of a Galera cluster; use the system galera';
+  return group === '' ? null : 'it is set up for Group Replication; use the system mysql-group-replication';
+};
+
+const committedOf = ({ server, settings }: Readings): Committed =>
+  server.uuid === undefined
+    ? committedInMariadb({
+        logged: server.logged ?? '',
+        replicated: server.replicated ?? '',
+        domain: settings.gtid_domain_id ?? '',
+        serverId: settings.server_id ?? '',
+        logsReplicated: isOn(settings.log_replica_updates),
+      })
+    : committedInMysql(server.mode === 'ON' ? (server.executed ?? '') : null, server.uuid);
+
+/** The states of one thread in all channels. One that has stopped by itself has an error. */
+const threadsOf = (channels: readonly NamedRow[], thread: 'io' | 'sql'): string[] =>
+  channels.map((row) => {
+    const state = row[`replica_${thread}_running`] ?? '';
+    return state === 'No' && Number(row[`last_${thread}_errno`]) > 0 ? 'No, with an error' : state;
+  });
+
+const semiSyncOf = ({ settings, semiSync }: Readings) => {
+  if (!isOn(settings.rpl_semi_sync_source_enabled)) return null;
+  const isActive = isOn(semiSync.rpl_semi_sync_source_status);
+  const isEndless =
+    Number(settings.rpl_semi_sync_source_timeout) >= ENDLESS_MS &&
+    isOn(settings.rpl_semi_sync_source_wait_no_replica ?? 'ON');
+  const { rpl_semi_sync_source_yes_tx: confirmed, rpl_semi_sync_source_no_tx: unconfirmed } = semiSync;
+  return {
+    status: isActive ? 'ON' : 'OFF',
+    needed: isActive && isEndless ? Number(settings.rpl_semi_sync_source_wait_for_replica_count ?? 1) : 0,
+    clients: Number(semiSync.rpl_semi_sync_source_clients),
+    /** The same for as long as commits wait and none ends. */
+    waiting:
+      isActive && Number(semiSync.rpl_semi_sync_source_wait_sessions) > 0
+        ? `${confirmed} ${unconfirmed}`
+        : null,
+  };
+};
+
+const neighborsOf = (
+  { settings, replicas, lastHeardMs }: Readings,
+  [first, ...others]: readonly NamedRow[],
+): Neighbors => ({
+  port: Number(settings.port),
+  // The sources of one replica may well belong to different clusters.
+  source:
+    first === undefined || others.length > 0
+      ? null
+      : {
+          host: first.source_host ?? '',
+          port: Number(first.source_port),
+          isHeard: first.replica_io_running === 'Yes' && lastHeardMs !== null,
+          lastHeardMs,
+        },
+  replicaHosts: replicas.map((client) => client.replace(/:\d+$/, '')),
+});
+
+/** With several channels, an error has the name of its own. */
+const errorOf = (channels: readonly NamedRow[]): string | null => {
+  const row = channels.find((each) => errorTextOf([each]) !== null);
+  if (row === undefined) return null;
+  return `${channels.length > 1 ? `channel ${channelsOf([row]).sources.join()}: ` : ''}${errorTextOf([row])}`;
+};
+
+/** What the rules in `mysql.ts` read. */
+export const statusOf = (readings: Readings): object => {
+  const { server, settings, semiSync } = readings;
+  const channels = readings.channels.map((row) => renamed(Object.entries(row)));
+  const isReplica = channels.length > 0;
+  const isWritable = !isOn(server.read_only);
+  const [io, sql] = [threadsOf(channels, 'io'), threadsOf(channels, 'sql')];
+  const { position, origins, own } = committedOf(readings);
+  // Otherwise, it may lack old GTIDs of its source, or have some of other sources.
+  const isComparable =
+    channels.length === 1 &&
+    (server.uuid === undefined ? server.replicated !== '' : channels[0]?.auto_position === '1');
+  const lags = channels.flatMap((row) =>
+    row.seconds_behind_source ? Number(row.seconds_behind_source) : [],
+  );
+  return {
+    // A copy of a data directory has the same UUID.
+    id: `${settings.server_id}@${settings.hostname}:${settings.port}${server.uuid === undefined ? '' : `/${server.uuid}`}`,
+    role: isReplica ? 'replica' : 'source',
+    isWritable,
+    io,
+    sql,
+    isRunning: isReplica ? [...io, ...sql].every((state) => state === 'Yes') : null,
+    isSwitchedOff: isReplica && [...io, ...sql].every((state) => state === 'No'),
+    isDelayed: channels.some((row) => Number(row.sql_delay) > 0),
+    lagSeconds: lags.length === 0 ? null : Math.max(...lags),
+    position: !isReplica || isComparable ? position : null,
+    origins: isReplica ? null : origins,
+    own: isReplica ? own : null,
+    semiSync: isReplica ? null : semiSyncOf(readings),
+    confirmsWrites: isOn(semiSync.rpl_semi_sync_replica_status),
+    channels: channelsOf(readings.channels),
+    lastError: errorOf(readings.channels),
+    neighbors: neighborsOf(readings, channels),
+  };
+};

@@ -139,3 +139,20 @@ void test('each group writes a row of its own, whichever member is the primary',
   assert.equal(await insertOf('x', 'a'), await insertOf('x', 'b'));
   assert.notEqual(await insertOf('x', 'a'), await insertOf('y', 'a'));
 });
+
+void test('of a source and its replicas, only a writable server without channels is written', async () => {
+  const writesAt = async (readOnly: string, channel: Answer) =>
+    (
+      await check({ system: 'mysql', write: WRITE }, {}, (sql) =>
+        sql.includes('@@read_only')
+          ? [readOnly, '1']
+          : /SLAVES? STATUS|REPLICA STATUS/.test(sql)
+            ? channel
+            : undefined,
+      )
+    ).writes.length;
+  assert.deepEqual(
+    [await writesAt('0', { rows: [] }), await writesAt('1', { rows: [] }), await writesAt('0', CHANNEL)],
+    [2, 0, 0],
+  );
+});

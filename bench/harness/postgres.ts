@@ -33,7 +33,7 @@ export interface PostgresServer {
   put(name: string, content: string): void;
   start(): Promise<void>;
   /** @param mode `immediate` is like a crash */
-  stop(mode?: 'fast' | 'immediate'): Promise<void>;
+  stop(mode?: 'smart' | 'fast' | 'immediate'): Promise<void>;
   restart(): Promise<void>;
   promote(): Promise<void>;
   /** Stops it and deletes its files. The end of the process does so, too. */

@@ -95,7 +95,7 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   patroni: {
     left: 'Neither Patroni nor PostgreSQL logs them. With a login, a session named `quorate` for each client check.',
     written:
-      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](systems/patroni.md#ask-postgresql-itself) once a minute.',
+      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](systems/postgresql.md#write-check) once a minute.',
     seen: '3.0 with PostgreSQL 15',
   },
   paxos: OWN_SERVICE,

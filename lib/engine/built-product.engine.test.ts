@@ -16,6 +16,7 @@ import { startKafkaNode } from '#lib/systems/kafka/testdata/kafka-node.ts';
 import { serveMongodb } from '#lib/systems/mongodb/testdata/server.ts';
 import { GALERA_STATUS, serveMysql } from '#lib/systems/mysql/testdata/server.ts';
 import { serveNats } from '#lib/systems/nats/testdata/server.ts';
+import { servePrimary } from '#lib/systems/postgresql/testdata/scripted-primary.ts';
 import { serveAmqp } from '#lib/systems/rabbitmq/testdata/server.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 import { serveSerf } from '#lib/systems/serf/testdata/agent.ts';
@@ -49,6 +50,7 @@ const MEMBERS = {
   kafka: { system: 'kafka', port: kafka.port },
   mongodb: { system: 'mongodb', port: mongodb.port },
   mysql: { system: 'galera', port: mysql.port, basic_auth: { username: 'quorate', password: 'secret' } },
+  postgresql: { system: 'postgresql', port: await servePrimary() },
   redis: { system: 'redis-cluster', port: redis, write_check: {} },
   serf: { system: 'serf', port: serf },
 };

@@ -54,6 +54,7 @@ const EXPECTED: Readonly<Record<string, Row>> = {
   alertmanager: ['http', ['Basic'], []],
   ceph: ['ceph', [], []],
   'clickhouse-keeper': ['zookeeper', [], []],
+  cloudnativepg: ['http', [], []],
   cockroachdb: ['http', [], []],
   consul: ['http', [], ['Bearer']],
   elasticsearch: ['http', ['Basic'], ['Bearer']],
@@ -64,11 +65,13 @@ const EXPECTED: Readonly<Record<string, Row>> = {
   'kafka-jmx': ['http', ['Basic'], []],
   'kubernetes-controllers': ['http', [], ['Bearer']],
   mongodb: ['mongodb', [], []],
+  mysql: ['mysql', [], []],
   'mysql-group-replication': ['mysql', [], []],
   nats: ['http', [], []],
   nomad: ['http', [], ['Bearer']],
   patroni: ['http', [], []],
   paxos: ['http', ['Basic'], ['Bearer']],
+  postgresql: ['postgresql', ['PostgreSQL password'], []],
   rabbitmq: [
     'http',
     ['Basic at 15672', 'PLAIN at the AMQP port'],
@@ -182,7 +185,13 @@ const probesOf = (
   const without = new Set(probes.map(({ key }) => key));
   const others = planOf(config, { ...circumstances, without, known: () => ({ ...known, group: 'a' }) });
   const asSentinel = planOf(config, { ...circumstances, known: () => ({ ...known, group: 'a' }) });
-  return [...probes, ...others.probes, ...asSentinel.probes];
+  // CloudNativePG's database always has the usual port.
+  const port = Number(databaseAddress.split(':')[1]);
+  return [...probes, ...others.probes, ...asSentinel.probes].map((probe) =>
+    probe.target.kind === 'client' && probe.target.port === 5432
+      ? { ...probe, target: { ...probe.target, port } }
+      : probe,
+  );
 };
 
 /** Scrapes the member as for a cluster that was added in the UI, with its metrics. @returns the status */
@@ -267,9 +276,11 @@ for (const system of SYSTEMS) {
       assert.deepEqual(member.forms(), expected, kind);
       assert.deepEqual(
         member.forms(databasePassword),
-        { patroni: ['PostgreSQL password at the database'], nats: ['NATS password at the client port'] }[
-          id
-        ] ?? [],
+        {
+          patroni: ['PostgreSQL password at the database'],
+          cloudnativepg: ['PostgreSQL password at the database'],
+          nats: ['NATS password at the client port'],
+        }[id] ?? [],
       );
     }
   });

@@ -3,12 +3,13 @@ import { test } from 'node:test';
 
 import { parsePromql } from '#lib/query/promql/promql.ts';
 
+import { SERIES } from './postgresql/limits.ts';
 import { SYSTEMS } from './registry.ts';
 
 test('every system has charts, and reads the metrics of its own that they draw', () => {
   for (const { id, charts = [], fields } of SYSTEMS) {
     assert.ok(charts.length > 0, id);
-    const read = new Set(Object.values(fields).flatMap(Object.keys));
+    const read = new Set([...Object.values(fields).flatMap(Object.keys), ...Object.values(SERIES)]);
     for (const { query, limit = '' } of charts) {
       const expr = query({ members: '{cluster="a"}', window: '[2m]' });
       parsePromql(expr);

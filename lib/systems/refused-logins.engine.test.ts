@@ -54,6 +54,7 @@ const REFUSING = {
   redis,
   'redis-cluster': redis,
   galera: mysql,
+  mysql,
   'mysql-group-replication': mysql,
   kafka: recording(/\0quorate\0old/g, () => SERVERS.kafka('new')),
 };

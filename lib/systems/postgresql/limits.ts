@@ -117,6 +117,12 @@ const risksOf = ({ archive, slots, isStandby, areSlotsBounded, maxWalBytes }: Us
   ];
 };
 
+/** The series that a report has. */
+export const SERIES = {
+  slots: 'quorate_postgresql_slot_retained_bytes',
+  unarchived: 'quorate_postgresql_unarchived_bytes',
+} as const;
+
 /** Converts the value of `LIMITS_QUERY`. @throws if it is something else */
 export const reportOf = (value: unknown): ClientReport => {
   const usage = UsageSchema.parse(value);
@@ -128,7 +134,7 @@ export const reportOf = (value: unknown): ClientReport => {
       ...walHolders(usage),
     ],
     risks: risksOf(usage),
-    quorate_postgresql_slot_retained_bytes: Math.max(0, ...(usage.slots ?? []).map(({ held }) => held)),
-    quorate_postgresql_unarchived_bytes: unarchivedBytes(usage),
+    [SERIES.slots]: Math.max(0, ...(usage.slots ?? []).map(({ held }) => held)),
+    [SERIES.unarchived]: unarchivedBytes(usage),
   };
 };

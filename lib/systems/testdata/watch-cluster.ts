@@ -30,6 +30,7 @@ export const watchCluster = (cluster: object) => {
   const live = () => watch.services.detection.changesSince(0).clusters[0];
   return {
     live,
+    numbers: () => watch.state.groups.values().next().value?.numbers(),
     clients: () => watch.state.groups.values().next().value?.clients(),
     okToStop: (...node: string[]) => remote.okToStop({ node, host: [], rack: [], zone: [] }, new Set()),
     until: (what: string, isSo: (status: ClusterStatus) => boolean | Promise<boolean>): Promise<ClusterStatus> =>

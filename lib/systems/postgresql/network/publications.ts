@@ -53,36 +53,44 @@ JOIN pg_catalog.pg_publication_namespace ON pnpubid = p.oid WHERE pnnspid IN (
   return `SELECT kind, name, ${oid} IS NOT NULL AS is_left FROM (${all.join('\nUNION ALL ')}) receivers`;
 };
 
-const OTHER_DATABASE = 'set postgresql.database to a database that isn’t replicated logically';
-const REMEDIES: Readonly<Record<Receiver['kind'], string>> = {
-  database: OTHER_DATABASE,
-  slot: OTHER_DATABASE,
+/** The other kinds cover the whole database. */
+const REMEDIES: Readonly<Partial<Record<Receiver['kind'], string>>> = {
   schema: 'set write_check.name to a table in a schema that isn’t published',
   table: 'set write_check.name to a table that isn’t published',
   subscription: 'set write_check.name to another table',
 };
 
-const refusalOf = (table: string, { kind, name, is_left: isLeft }: Receiver): ClientError => {
+const refusalOf = (
+  table: string,
+  { kind, name, is_left: isLeft }: Receiver,
+  databaseKey: string,
+): ClientError => {
+  const remedy = REMEDIES[kind] ?? `set ${databaseKey} to a database that isn’t replicated logically`;
   if (kind === 'subscription')
     return new ClientError(
       'denied',
-      `Quorate doesn’t write to ${table}, because a subscription fills it, and would stop at a conflict; ${REMEDIES[kind]}`,
+      `Quorate doesn’t write to ${table}, because a subscription fills it, and would stop at a conflict; ${remedy}`,
     );
   const sender = `the ${kind === 'slot' ? 'replication slot' : 'publication'} ${escapeIdentifier(name)}`;
   // While it is published, a subscriber that lacks it can't subscribe or refresh.
   const cleanUp = isLeft ? ', and drop the old table' : '';
   return new ClientError(
     'denied',
-    `Quorate doesn’t write to ${table}, because ${sender} would pass that on, and a subscriber without this table would stop; ${REMEDIES[kind]}${cleanUp}`,
+    `Quorate doesn’t write to ${table}, because ${sender} would pass that on, and a subscriber without this table would stop; ${remedy}${cleanUp}`,
   );
 };
 
 /**
  * Makes sure that logical replication doesn't get a table, whether that exists or not.
+ * @param databaseKey the setting that names the database
  * @returns a statement that fails if this has changed since, to end the transaction that writes
  * @throws ClientError with the reason and the remedy
  */
-export const assertUnpublished = async (session: Client, table: string): Promise<string> => {
+export const assertUnpublished = async (
+  session: Client,
+  table: string,
+  databaseKey: string,
+): Promise<string> => {
   const { rows } = await session.query<{ server_version_num: string }>('SHOW server_version_num');
   const receivers = receiversOf(table, Number(rows[0]?.server_version_num));
   // The first kinds cover the whole database, so their remedy also helps with the others.
@@ -90,7 +98,7 @@ export const assertUnpublished = async (session: Client, table: string): Promise
     `${receivers} ORDER BY kind IN ('schema', 'table', 'subscription'), kind, name LIMIT 1`,
   );
   const [receiver] = found.rows;
-  if (receiver !== undefined) throw refusalOf(table, receiver);
+  if (receiver !== undefined) throw refusalOf(table, receiver, databaseKey);
   // Plain SQL has no statement that raises an error, and PL/pgSQL may be forbidden.
   const guard = `SELECT 1 / (count(*) = 0)::int FROM (${receivers}) published`;
   // PostgreSQL may log it with the temporary file. A valid name has no line break.

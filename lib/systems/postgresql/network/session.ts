@@ -7,7 +7,7 @@ import { Client } from 'pg';
 import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import { codeOf } from '#lib/model/code-of.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { tlsOptions } from '#lib/model/targets/access.ts';
+import { hasPassword, tlsOptions } from '#lib/model/targets/access.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
@@ -16,15 +16,21 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 
 /** The server asks for a password, and there is none. It doesn't log a client that leaves at this point. */
 export class NoPassword extends ClientError {
-  constructor() {
-    super('denied', 'PostgreSQL asks for a password, and Quorate has none');
+  constructor(key: string) {
+    super('denied', `PostgreSQL asks for a password; set ${key}`);
   }
 }
 
 const KEEP_ALIVE_MS: Ms = 5000;
 
 /** A server, and how to log in to it. */
-export type Place = Pick<ClientTarget, 'host' | 'port' | 'isTls' | 'access' | 'database'>;
+export type Place = Pick<ClientTarget, 'host' | 'port' | 'isTls' | 'access' | 'database'> & {
+  readonly system?: string;
+};
+
+/** The name of a setting in `quorate.yml`. Systems that manage PostgreSQL have it in a block. */
+export const keyOf = ({ system = 'postgresql' }: Place, name: string): string =>
+  system === 'postgresql' ? name : `postgresql.${name}`;
 
 const isVerified = ({ isTls, access }: Place): boolean => isTls || access.tls !== null;
 
@@ -40,14 +46,19 @@ const sslOf = (place: Place): ConnectionOptions => {
 };
 
 const clientOf = (place: Place, address: string, socket: Socket, isTls: boolean): Client => {
-  const { username, password } = credentialsOf(place.access.authorization ?? '');
+  const { username, password } = credentialsOf(
+    (hasPassword(place.access) && place.access.authorization) || '',
+  );
   return new Client({
     host: address,
     port: place.port,
     user: username || 'quorate',
     database: place.database ?? place.access.database ?? 'postgres',
     // As a function, it keeps the library from using PGPASSWORD and ~/.pgpass.
-    password: () => (password === '' ? Promise.reject(new NoPassword()) : Promise.resolve(password)),
+    password: () =>
+      password === ''
+        ? Promise.reject(new NoPassword(keyOf(place, 'basic_auth')))
+        : Promise.resolve(password),
     ssl: isTls && sslOf(place),
     enableChannelBinding: true,
     application_name: 'quorate',

@@ -6,7 +6,7 @@ import type { ClientRequest } from '#lib/probes/client-attempt.ts';
 
 import { translated } from './errors.ts';
 import { assertUnpublished, quoted } from './publications.ts';
-import { withSession } from './session.ts';
+import { keyOf, withSession } from './session.ts';
 
 const UNDEFINED_TABLE = '42P01';
 const DIVISION_BY_ZERO = '22012';
@@ -40,7 +40,7 @@ ON CONFLICT (quorate_id) DO UPDATE SET written_at = now()`;
   const allocate = isDue ? [ALLOCATE] : [];
   try {
     const result = await withSession(attempt, async (session) => {
-      const guard = await assertUnpublished(session, name);
+      const guard = await assertUnpublished(session, name, keyOf(target, 'database'));
       const began = clock.mono();
       // The statements of one message are one transaction, so a lost connection leaves none open.
       const run = (...first: string[]): Promise<unknown> =>
@@ -52,7 +52,8 @@ ON CONFLICT (quorate_id) DO UPDATE SET written_at = now()`;
         })
         .catch(async (cause: unknown) => {
           // The guard has rolled the write back, but can't say why.
-          if (codeOf(cause) === DIVISION_BY_ZERO) await assertUnpublished(session, name);
+          if (codeOf(cause) === DIVISION_BY_ZERO)
+            await assertUnpublished(session, name, keyOf(target, 'database'));
           throw cause;
         });
       return { durationMs: clock.mono() - began };

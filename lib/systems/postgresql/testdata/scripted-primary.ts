@@ -1,0 +1,36 @@
+import { listen } from '#lib/systems/testdata/login-servers.ts';
+
+const STATUS = {
+  startedAt: 1,
+  version: '18.1',
+  address: null,
+  port: 5432,
+  primary: { position: 1, walFile: '000000010000000000000001', standbyNames: '', synchronousCommit: 'on', isReadOnly: false, waiting: null },
+  standby: null,
+  senders: null,
+};
+const JSON_TYPE = 114;
+
+const int32 = (value: number): Buffer => Buffer.from(value.toString(16).padStart(8, '0'), 'hex');
+const packet = (type: string, ...parts: readonly (string | Buffer)[]): Buffer => {
+  const body = Buffer.concat(parts.map((part) => Buffer.from(part)));
+  return Buffer.concat([Buffer.from(type), int32(body.length + 4), body]);
+};
+
+const READY = packet('Z', 'I');
+const VALUE = JSON.stringify(STATUS);
+const RESULT = Buffer.concat([
+  packet('T', '\0\x01value\0', Buffer.alloc(6), int32(JSON_TYPE), Buffer.alloc(8)),
+  packet('D', '\0\x01', int32(VALUE.length), VALUE),
+  packet('C', 'SELECT 1\0'),
+  READY,
+]);
+
+/** Has no TLS, lets anyone in, and answers every query with the status of a lone primary. @returns its port */
+export const servePrimary = (): Promise<number> =>
+  listen((socket) =>
+    socket.on('data', (bytes: Buffer) => {
+      if (bytes[0] === 0) socket.write(bytes.length === 8 ? 'N' : Buffer.concat([packet('R', int32(0)), READY]));
+      else if (bytes.toString('latin1', 0, 1) === 'Q') socket.write(RESULT);
+    }),
+  );

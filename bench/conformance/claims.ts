@@ -35,7 +35,7 @@ export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
     'why.member-lost',
     'state.vault.uninitialized',
   ],
-  split: ['why.split', 'why.foreign'],
+  split: ['why.split', 'why.foreign', 'cause.split-brain'],
   'no-group': ['why.no-group', 'why.dissolved'],
 };
 
@@ -52,6 +52,8 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
   'next.host.host': ['unreachable'],
   'next.links': ['peer-link'],
   'next.peers': ['peer-link'],
+  'next.postgresql.not-streaming': ['peer-link'],
+  'next.refusal:unconfirmed': ['peer-link', 'stopped', 'frozen'],
   'next.path': ['client-path'],
   'next.connections': ['client-path', 'connections'],
   'next.connection-limit': ['connections'],

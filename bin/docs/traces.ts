@@ -73,7 +73,7 @@ export const TRACES: Readonly<Record<string, Traces>> = {
     seen: '8.3',
   },
   mysql: {
-    left: `Two connections, and a short one for each client check. ${UNRESOLVED}`,
+    left: `Two connections, and a short one for each client check. MariaDB makes a temporary table on disk for the process list. ${UNRESOLVED}`,
     written: 'a row of `quorate.write_check` for each source, and an entry in the binary log for each write.',
     seen: 'MySQL 9.6, MariaDB 10.11',
   },

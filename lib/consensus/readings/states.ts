@@ -12,6 +12,8 @@ export type StateValues = Readonly<Record<string, ListedState>>;
 export const WORKING: ListedState = { is: 'normal', votes: true, serves: true, advances: true };
 /** For a state in which it does none. */
 export const IDLE = { votes: false, serves: false, advances: false } as const;
+/** For one in which it answers queries, but with old data. */
+export const STALE = { votes: false, serves: true, advances: false } as const;
 
 const MAX_FLAGS = 10;
 

@@ -1,17 +1,15 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings, text } from '#lib/consensus/readings/statement.ts';
-import type { Ms } from '#lib/model/time.ts';
 
 import { neighborRules } from '../neighbors.ts';
 import type { System } from '../system.ts';
+import { isStalled, waitingRules } from '../waiting.ts';
+import type { WaitingField } from '../waiting.ts';
 
 import { CHARTS } from './charts.ts';
 import { standbyRules, statesBeside } from './standby.ts';
 import type { StandbyField } from './standby.ts';
 import { STATES } from './states.ts';
-
-/** Commits are in order, so one that waits this long holds up all others. */
-const STALLED_MS: Ms = 4000;
 
 const NOT_STREAMING = {
   stream: 'not streaming',
@@ -21,9 +19,7 @@ const NOT_STREAMING = {
 } as const;
 
 /** A server's own status: see `status.ts`. */
-const status: Rules<
-  StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'waiter' | 'waitsFor' | 'waitingSince'
-> = {
+const status: Rules<StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'waitsFor' | WaitingField> = {
   denial: { json: 'denial' },
   memberId: { json: 'processId' },
   otherId: { host: { json: 'address' }, port: { json: 'port' } },
@@ -74,16 +70,13 @@ const status: Rules<
   confirmers: {
     derive: ({ role, synchronous }) => (role !== 'leader' ? null : isStrings(synchronous) ? synchronous : []),
   },
-  waiter: { json: 'waiting.id' },
+  ...waitingRules('waiting.id'),
   waitsFor: { json: 'waiting.for' },
-  waitingSince: {
-    derive: ({ waiter, observedAt }, before) =>
-      waiter == null ? null : Number((waiter === before.waiter ? before.waitingSince : null) ?? observedAt),
-  },
   refusal: {
-    derive: ({ replicasNeeded, confirmers, waitsFor, waitingSince, observedAt }) => {
+    derive: (fields) => {
+      const { replicasNeeded, confirmers, waitsFor } = fields;
       if ((isStrings(confirmers) ? confirmers.length : 0) < Number(replicasNeeded ?? 0)) return 'replicas';
-      if (waitingSince == null || Number(observedAt) - Number(waitingSince) < STALLED_MS) return null;
+      if (!isStalled(fields)) return null;
       return waitsFor === 'replicas' ? 'unconfirmed' : 'commits';
     },
   },

@@ -1,11 +1,10 @@
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
+import { STALE } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 import { text } from '#lib/consensus/readings/statement.ts';
 import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { STALE } from './states.ts';
 
 /** Twice the default of `wal_retrieve_retry_interval`, after which a standby tries all of its sources again. */
 const STILL_MS: Ms = 10_000;

@@ -1,9 +1,6 @@
 import type { StateTable } from '#lib/consensus/readings/rules.ts';
-import { WORKING } from '#lib/consensus/readings/states.ts';
+import { STALE, WORKING } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
-
-/** It answers queries, but with old data. */
-export const STALE = { votes: false, serves: true, advances: false } as const;
 
 const NOT_STREAMING: ListedState = {
   is: 'symptom',

@@ -1,21 +1,20 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
-import type { Ms } from '#lib/model/time.ts';
 import { COMMITS, gauge, LAG } from '#lib/systems/key-charts.ts';
 import { neighborRules } from '#lib/systems/neighbors.ts';
 import type { System } from '#lib/systems/system.ts';
+import { isStalled, waitingRules } from '#lib/systems/waiting.ts';
+import type { WaitingField } from '#lib/systems/waiting.ts';
 
 import { channelRules } from '../channels.ts';
 import { mysqlEndpoint } from '../endpoint.ts';
 import { usageRules } from '../usage.ts';
 import { STATES, statesBeside } from './states.ts';
 
-/** Commits are in order, so one that waits this long holds up all others. */
-const STALLED_MS: Ms = 4000;
 const BEHIND_SECONDS = 10;
 
 /** A server's own status: see `status.ts`. */
-const status: Rules<'isWritable' | 'own' | 'origins' | 'clients' | 'waiter' | 'waitingSince'> = {
+const status: Rules<'isWritable' | 'own' | 'origins' | 'clients' | WaitingField> = {
   denial: { json: 'denial' },
   memberId: { json: 'id' },
   nativeRole: { json: 'role' },
@@ -49,17 +48,11 @@ const status: Rules<'isWritable' | 'own' | 'origins' | 'clients' | 'waiter' | 'w
   replicasNeeded: { json: 'semiSync.needed' },
   confirmsWrites: { json: 'confirmsWrites' },
   clients: { json: 'semiSync.clients' },
-  waiter: { json: 'semiSync.waiting' },
-  waitingSince: {
-    derive: ({ waiter, observedAt }, before) =>
-      waiter == null ? null : Number((waiter === before.waiter ? before.waitingSince : null) ?? observedAt),
-  },
+  ...waitingRules('semiSync.waiting'),
   refusal: {
-    derive: ({ clients, replicasNeeded, waitingSince, observedAt }) => {
-      if (Number(clients) < Number(replicasNeeded)) return 'replicas';
-      return waitingSince != null && Number(observedAt) - Number(waitingSince) >= STALLED_MS
-        ? 'unconfirmed'
-        : null;
+    derive: (fields) => {
+      if (Number(fields.clients) < Number(fields.replicasNeeded)) return 'replicas';
+      return isStalled(fields) ? 'unconfirmed' : null;
     },
   },
   ...usageRules,

@@ -1,14 +1,11 @@
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { StateTable } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
-import { WORKING } from '#lib/consensus/readings/states.ts';
+import { STALE, WORKING } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
 
 import { errantOf } from './gtids.ts';
-
-/** It answers queries, but with old data. */
-const STALE = { votes: false, serves: true, advances: false } as const;
 
 const STOPPED: ListedState = {
   is: 'deliberate',

@@ -26,7 +26,7 @@ export const CredentialFields = ({
   onChange: (value: Credentials) => void;
 }) => {
   const t = useTranslations();
-  const propsOf = (name: Exclude<keyof Credentials, 'headers' | 'saslMechanism'>) => ({
+  const propsOf = (name: Exclude<keyof Credentials, 'headers' | 'saslMechanism' | 'insecureSkipVerify'>) => ({
     value: value[name] ?? '',
     spellCheck: false,
     onChange: (event: { target: { value: string } }) =>

@@ -66,6 +66,7 @@ export const asFile = (targets: readonly AddedTarget[], members?: Members): obje
         write_check: writeCheckOf(first),
         ...databaseSettingsOf(first.credentials),
         sasl_mechanism: first.credentials?.saslMechanism,
+        database: first.credentials?.database,
         detection: detectionOf(first),
         ...vantageOf(first),
         ...settingsOf(first.credentials),

@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 import { accessKeys, createAccessReader } from '#lib/config/access.ts';
 import { httpKeys } from '#lib/config/http-keys.ts';
-import { SASL_MECHANISMS } from '#lib/model/targets/access.ts';
+import { SASL_MECHANISMS, TLS_VERSION_NAMES } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 
 const line = z
@@ -24,9 +24,16 @@ export const storedCredentials = z.strictObject({
   databasePassword: line,
   /** For Kafka: how the password is sent. Absent: Quorate finds that by trying. */
   saslMechanism: z.enum(SASL_MECHANISMS).exclude(['OAUTHBEARER']).optional(),
+  /** For PostgreSQL: the database to log in to. Absent: `postgres`. */
+  database: line,
   ca: pem,
   cert: pem,
   key: pem,
+  /** These four are the keys of `tls_config`. */
+  serverName: line,
+  insecureSkipVerify: z.boolean().optional(),
+  minVersion: z.enum(TLS_VERSION_NAMES).optional(),
+  maxVersion: z.enum(TLS_VERSION_NAMES).optional(),
   /** HTTP headers by name. Any of them may hold a key. */
   headers: z.record(z.string().max(8000), z.string().max(8000)).optional(),
 });
@@ -48,6 +55,10 @@ export const enteredCredentials = storedCredentials.superRefine((given, context)
     report('token', 'give a token or a password, not both');
   if (given.saslMechanism !== undefined && (given.username ?? given.password) === undefined)
     report('saslMechanism', 'needs a user and a password; give them, or leave it out');
+  if (given.serverName !== undefined && !/^[\w.:-]+$/.test(given.serverName))
+    report('serverName', 'give only the name in the server’s certificate. Example: db.example.com');
+  if ((given.minVersion ?? 'TLS10') > (given.maxVersion ?? 'TLS13'))
+    report('minVersion', 'is above the highest version; lower it');
   for (const [name, value] of Object.entries(given.headers ?? {}))
     if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name) || !/^\P{Cc}+$/u.test(value))
       report('headers', 'each needs a name and a value on one line. Example: X-Api-Key: 1234');
@@ -63,19 +74,25 @@ export const enteredCredentials = storedCredentials.superRefine((given, context)
     report('key', 'paste both the client certificate and its own key, as PEM without a passphrase');
 });
 
+const tlsConfigOf = (given: Credentials): object => ({
+  ca: given.ca,
+  cert: given.cert,
+  key: given.key,
+  server_name: given.serverName,
+  insecure_skip_verify: given.insecureSkipVerify === true ? true : undefined,
+  min_version: given.minVersion,
+  max_version: given.maxVersion,
+});
+
+/** Whether the credentials have anything that acts only with TLS. */
+export const hasTlsSettings = (credentials: Credentials): boolean =>
+  Object.values(tlsConfigOf(credentials)).some((value) => value !== undefined);
+
 /** The credentials with the keys of `quorate.yml`. */
-export const settingsOf = ({
-  username,
-  password,
-  token,
-  ca,
-  cert,
-  key,
-  headers,
-}: Credentials = {}): object => ({
+export const settingsOf = ({ username, password, token, headers, ...tls }: Credentials = {}): object => ({
   ...((username ?? password) === undefined ? {} : { basic_auth: { username, password } }),
   ...(token === undefined ? {} : { bearer_token: token.replace(/^Bearer /i, '') }),
-  ...((ca ?? cert) === undefined ? {} : { tls_config: { ca, cert, key } }),
+  ...(hasTlsSettings(tls) ? { tls_config: tlsConfigOf(tls) } : {}),
   ...(headers === undefined
     ? {}
     : {
@@ -93,11 +110,12 @@ export const databaseSettingsOf = ({
   (username ?? password) === undefined ? {} : { postgresql: { basic_auth: { username, password } } };
 
 /** For single requests, which follow no redirects. */
-export const accessOf = ({ headers, saslMechanism, ...login }: Credentials = {}): Access => {
+export const accessOf = ({ headers, saslMechanism, database, ...login }: Credentials = {}): Access => {
   const settings = z.object(accessKeys).parse(settingsOf(login));
   const access = {
     ...createAccessReader(null, () => undefined).read(settings, []),
     ...(saslMechanism === undefined ? {} : { saslMechanism }),
+    ...(database === undefined ? {} : { database }),
   };
   return headers === undefined
     ? access

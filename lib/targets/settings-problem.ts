@@ -9,7 +9,7 @@ import { hasCredentials } from './added-target.ts';
 import type { NewTarget } from './added-target.ts';
 import { vantageOf } from './as-file.ts';
 import { dnsSettingsOf, pullSettingsOf } from './check-settings.ts';
-import { databaseSettingsOf } from './credentials.ts';
+import { databaseSettingsOf, hasTlsSettings } from './credentials.ts';
 import { detectionOf } from './sensitivity-settings.ts';
 
 const hasAny = (settings: object): boolean => Object.values(settings).some((value) => value !== undefined);
@@ -69,8 +69,10 @@ export const settingsProblem = (target: NewTarget, defaults: DetectionConfig): s
     return 'a cluster takes no headers; give a password or a token';
   if (credentials.saslMechanism !== undefined && !takesSetting(kind, 'sasl_mechanism'))
     return onlyFor('sasl_mechanism', 'a SASL mechanism; leave it out');
-  if (scheme === 'http' && (credentials.ca ?? credentials.cert) !== undefined)
-    return `certificates need TLS; begin the address with ${kind === 'grpc' ? 'grpcs' : 'https'}://`;
+  if (credentials.database !== undefined && !takesSetting(kind, 'database'))
+    return onlyFor('database', 'a database; leave it out');
+  if (scheme === 'http' && hasTlsSettings(credentials))
+    return `certificates and their settings need TLS; begin the address with ${kind === 'grpc' ? 'grpcs' : 'https'}://`;
   if ((target.intervalMs ?? target.zone) !== undefined && !isCheck(kind) && kind !== 'exporter')
     return 'only checks and metrics endpoints take an interval and a zone';
   if (isScraped(kind) && Object.keys(vantageOf(target)).length > 0)

@@ -68,6 +68,9 @@ export interface TlsAccess {
   readonly maxVersion: TlsVersion | null;
 }
 
+/** As `tls_config` writes them. */
+export const TLS_VERSION_NAMES = ['TLS10', 'TLS11', 'TLS12', 'TLS13'] as const;
+
 export type TlsVersion = 'TLSv1' | 'TLSv1.1' | 'TLSv1.2' | 'TLSv1.3';
 
 /** Whether the credentials are a user and a password. */

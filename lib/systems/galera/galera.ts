@@ -4,6 +4,7 @@ import { COMMITS, UNHEARD } from '../key-charts.ts';
 import { channelRules } from '../mysql/channels.ts';
 import { usageRules } from '../mysql/usage.ts';
 import { mysqlEndpoint } from '../mysql/endpoint.ts';
+import { loginWith } from '../mysql/login.ts';
 import type { System } from '../system.ts';
 
 import { rules } from './rules.ts';
@@ -45,6 +46,13 @@ export const galera: System = {
   id: 'galera',
   name: 'MariaDB Galera',
   tried: 'MariaDB 10.11',
+  form: {
+    needsUser: true,
+    logins: [
+      { product: 'MariaDB', statement: loginWith('SLAVE MONITOR ON *.*') },
+      { product: 'MySQL', statement: loginWith('REPLICATION CLIENT ON *.*') },
+    ],
+  },
   charts: [COMMITS, UNHEARD],
   rules,
   protocol: 'virtual-synchrony',

@@ -5,6 +5,7 @@ import type { System } from '../system.ts';
 
 import { channelRules } from './channels.ts';
 import { mysqlEndpoint } from './endpoint.ts';
+import { loginWith } from './login.ts';
 import { rules } from './rules.ts';
 import { STATES } from './states.ts';
 import { usageRules } from './usage.ts';
@@ -66,6 +67,18 @@ export const mysqlGroupReplication: System = {
   id: 'mysql-group-replication',
   name: 'MySQL Group Replication',
   tried: 'MySQL 9.6',
+  form: {
+    needsUser: true,
+    logins: [
+      {
+        statement: loginWith(
+          'SELECT ON performance_schema.replication_group_members',
+          'SELECT ON performance_schema.replication_group_member_stats',
+          'REPLICATION CLIENT ON *.*',
+        ),
+      },
+    ],
+  },
   charts: [COMMITS, LAG],
   rules,
   protocol: 'paxos',

@@ -88,7 +88,11 @@ export const postgresql: System = {
   name: 'PostgreSQL',
   tried: 'PostgreSQL 15, 18',
   settings: ['database'],
-  form: { isNamedAsIs: true },
+  form: {
+    isNamedAsIs: true,
+    needsUser: true,
+    logins: [{ statement: "CREATE ROLE quorate LOGIN PASSWORD 'PASSWORD' IN ROLE pg_monitor;" }],
+  },
   charts: CHARTS,
   protocol: 'primary-backup',
   // One endpoint is one connection. The client checks take turns on a second one.

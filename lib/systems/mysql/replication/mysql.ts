@@ -8,6 +8,7 @@ import type { WaitingField } from '#lib/systems/waiting.ts';
 
 import { channelRules } from '../channels.ts';
 import { mysqlEndpoint } from '../endpoint.ts';
+import { loginWith } from '../login.ts';
 import { usageRules } from '../usage.ts';
 import { STATES, statesBeside } from './states.ts';
 
@@ -63,7 +64,14 @@ export const mysql: System = {
   id: 'mysql',
   name: 'MySQL or MariaDB',
   tried: 'MySQL 9.6, MariaDB 10.11',
-  form: { isNamedAsIs: true },
+  form: {
+    isNamedAsIs: true,
+    needsUser: true,
+    logins: [
+      { product: 'MySQL', statement: loginWith('REPLICATION CLIENT, PROCESS ON *.*') },
+      { product: 'MariaDB', statement: loginWith('SLAVE MONITOR, PROCESS ON *.*') },
+    ],
+  },
   charts: [COMMITS, LAG, gauge('chart.lag', 'quorate_mysql_replica_lag_seconds', { unit: 'seconds' })],
   protocol: 'primary-backup',
   endpoints: {

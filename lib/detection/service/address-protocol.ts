@@ -8,6 +8,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
 import { greetingIn } from '#lib/probes/greetings/greeting.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { perServer } from '#lib/runtime/network/per-server.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 import { PROTOCOLS } from '#lib/systems/service/registry.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
@@ -47,6 +48,8 @@ const protocolIn = (reply: Buffer): string | null => {
   // The settings with which HTTP/2 begins. A port of etcd may speak only that.
   if (reply[0] === 0 && reply[3] === 4 && reply.subarray(4, 9).every((byte) => byte === 0)) return 'http';
   if (/^-[A-Z]+ /.test(text)) return 'redis';
+  // PgBouncer answers with an error of PostgreSQL's protocol.
+  if (text.startsWith('E') && text.includes('SFATAL\0')) return 'postgresql';
   const greeted = greetingIn(reply)?.protocol ?? 'other';
   return greeted === 'other' ? null : greeted;
 };
@@ -71,27 +74,68 @@ const agreesToHttp2 = async (
   }
 };
 
-/** The protocol that is usual at a port, if the server there speaks it. */
-const usualProtocolAt = async (address: HostPort, request: RequestEndpoint): Promise<string | null> => {
-  const [protocol] =
-    Object.entries(PROTOCOLS).find(([, { ports }]) => ports?.includes(portOf(address, 0))) ?? [];
-  if (protocol === undefined) return null;
-  const answer = await request({ ...ANY, protocol }, {});
-  return answer === null || answer.outcome === 'tls' ? protocol : understoodBy(protocol, answer);
+/** The protocols whose servers log each request in another one. */
+const TOUCHY = Object.keys(PROTOCOLS).filter((protocol) => PROTOCOLS[protocol]?.ports !== undefined);
+
+/** What a server has spoken last. The dialog asks again after each change of the credentials. */
+const lastSpokenAt = perServer((_connector, _host: string, _port: number): { protocol: string | null } => ({
+  protocol: null,
+}));
+
+/** The first of these protocols that the server speaks. */
+const firstSpoken = async (
+  protocols: readonly string[],
+  request: RequestEndpoint,
+): Promise<string | null> => {
+  for (const protocol of protocols) {
+    const answer = await request({ ...ANY, protocol }, {});
+    if (answer === null || answer.outcome === 'tls' || understoodBy(protocol, answer) !== null)
+      return protocol;
+  }
+  return null;
+};
+
+/** Detects the protocol of a server that waits for the client. */
+const askForProtocol = async (
+  { scheme, address, access }: Pick<MemberAccess, 'scheme' | 'address' | 'access'>,
+  request: RequestEndpoint,
+  connector: Connector,
+  last: string | null,
+): Promise<Spoken> => {
+  const likely = TOUCHY.filter(
+    (protocol) => protocol === last || PROTOCOLS[protocol]?.ports?.includes(portOf(address, 0)),
+  );
+  const usual = await firstSpoken(likely, request);
+  if (usual !== null) return { protocol: usual, error: null, isOpen: true };
+  const { outcome, body = null, error = null } = (await request(ANY, {})) ?? {};
+  if (body !== null) return { protocol: protocolIn(Buffer.from(body)), error: null, isOpen: true };
+  if (outcome !== 'reset')
+    return { protocol: null, error, isOpen: outcome !== 'refused' && outcome !== 'unreachable' };
+  // Servers of binary protocols close the connection.
+  const protocol = await firstSpoken(
+    TOUCHY.filter((each) => !likely.includes(each)),
+    request,
+  );
+  const isHttp2 =
+    protocol === null && scheme === 'https' && (await agreesToHttp2({ address, access }, connector));
+  return { protocol: isHttp2 ? 'http' : protocol, error: null, isOpen: true };
 };
 
 /**
  * Finds out how to talk to an address, without being taken for an attacker: it lets the server speak first, and else
  * sends one request that is harmless in every protocol. Never throws.
  * @param isAnew ignores what is known of its greeting
+ * @param named the protocol that the user has named: no request is sent, and a server that greets in another is an error
  */
 export const detectProtocol = async (
   { scheme, address, access }: Pick<MemberAccess, 'scheme' | 'address' | 'access'>,
   request: RequestEndpoint,
   connector: Connector,
   isAnew = false,
+  named?: string,
 ): Promise<Spoken> => {
-  const greeter = greeterOf(connector, hostOf(address), portOf(address, scheme === 'https' ? 443 : 80));
+  const [host, port] = [hostOf(address), portOf(address, scheme === 'https' ? 443 : 80)];
+  const greeter = greeterOf(connector, host, port);
   // Another look would be a failed login, and the real one shows just as well whether MySQL is still there.
   const canLogIn = greeter.protocol === 'mysql' && access.authorization !== null;
   if ((isAnew && !canLogIn) || greeter.protocol === undefined) {
@@ -107,18 +151,18 @@ export const detectProtocol = async (
   const { protocol = 'none' } = greeter;
   if (protocol === 'ssh')
     return { protocol, error: `${address} is an SSH server; check the port`, isOpen: true };
+  if (named !== undefined && protocol !== named && protocol !== 'none')
+    return { protocol: null, error: `${address} doesn’t speak ${named}; check the port`, isOpen: true };
+  if (named !== undefined) return { protocol: named, error: null, isOpen: true };
   if (PROTOCOLS[protocol]?.greets === true) return { protocol, error: null, isOpen: true };
-  const usual = await usualProtocolAt(address, request);
-  if (usual !== null) return { protocol: usual, error: null, isOpen: true };
-  const { outcome, body = null, error = null } = (await request(ANY, {})) ?? {};
-  if (body !== null) return { protocol: protocolIn(Buffer.from(body)), error: null, isOpen: true };
-  // Servers of binary protocols close the connection.
-  if (outcome === 'reset') {
-    const isHttp2 = scheme === 'https' && (await agreesToHttp2({ address, access }, connector));
-    return { protocol: isHttp2 ? 'http' : null, error: null, isOpen: true };
-  }
-  return { protocol: null, error, isOpen: outcome !== 'refused' && outcome !== 'unreachable' };
+  const last = lastSpokenAt(connector, host, port);
+  const spoken = await askForProtocol({ scheme, address, access }, request, connector, last.protocol);
+  last.protocol = spoken.protocol;
+  return spoken;
 };
+
+export const unknownProtocolError = (address: HostPort): string =>
+  `${address} speaks no protocol that Quorate knows; check the port, and whether it uses TLS`;
 
 /** Whether `detectProtocol` would have recognized it, because its servers greet or answer every request. */
 const isRecognizable = (protocol: string): boolean =>

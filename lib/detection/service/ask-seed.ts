@@ -9,7 +9,7 @@ import { etcd } from '#lib/systems/etcd/etcd.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { ClusterConfig } from '../monitor-config.ts';
-import { detectProtocol, inOneProtocol, systemsSpeaking } from './address-protocol.ts';
+import { detectProtocol, inOneProtocol, systemsSpeaking, unknownProtocolError } from './address-protocol.ts';
 import { querySeed } from './query-seed.ts';
 import type { SeedAnswer, SeedQuery } from './query-seed.ts';
 import { requestByProbe } from './seed-requests.ts';
@@ -57,10 +57,9 @@ const searchSystem = async (
   // Another program may come back at that port.
   if (!search.isOpen) search.protocol = null;
   if (answer.ok || isUnderstood || search.protocol !== null || !search.isOpen) return answer;
-  return {
-    ...answer,
-    error: `${member.address} speaks no protocol that Quorate knows; check the port, and whether it uses TLS`,
-  };
+  return answer.failure?.kind === 'denial'
+    ? answer
+    : { ...answer, error: unknownProtocolError(member.address) };
 };
 
 /**

@@ -10,6 +10,9 @@ import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, MemberSeen } from '#lib/model/clusters/reading.ts';
 import { POLICIES } from '#lib/consensus/view/leader/leadership-policy.ts';
 
+import { mostTelling } from './telling-failure.ts';
+import type { SystemFailure } from './telling-failure.ts';
+
 /** The system and members found at an address. */
 export type SeedAnswer =
   | {
@@ -25,6 +28,8 @@ export type SeedAnswer =
   | {
       readonly ok: false;
       readonly error: string;
+      /** What the error is from. Absent: no system was tried. */
+      readonly failure?: SystemFailure | undefined;
       /** The groups that the member serves, if the name of the cluster must tell which one is meant. */
       readonly groups: readonly string[];
     };
@@ -51,7 +56,7 @@ const isLocalUrl = (url: string): boolean => isLocal(URL.parse(url)?.host ?? '')
 interface Read {
   readonly fields: Fields;
   /** Null if this is what a member of the system reports about itself or its group. */
-  readonly error: string | null;
+  readonly failure: SystemFailure | null;
 }
 
 const isStatement = ({ role, term, members }: Fields, { leadership }: Adapter, rules: Rules): boolean => {
@@ -59,19 +64,30 @@ const isStatement = ({ role, term, members }: Fields, { leadership }: Adapter, r
   return isMembers(members) || (role != null && role !== 'unknown' && (term != null || !hasTerms));
 };
 
+/** Some rules deny whatever lacks their fields, which says nothing about the server. */
+const deniesAnything = (endpoint: Endpoint, rules: Rules, origin: string, given: Fields): boolean =>
+  ['', '{}', '[]'].some((empty) => {
+    const body = bodyOf(endpoint.parse, Buffer.from(empty), rules);
+    return body !== null && typeof evaluateAll(rules, body, origin, given).denial === 'string';
+  });
+
 const read = async (question: SeedQuery, adapter: Adapter, name: string, known: Fields): Promise<Read> => {
-  const failed = (error: string): Read => ({ fields: {}, error });
+  const failed = (error: string, kind: SystemFailure['kind'] = 'strange', fields: Fields = {}): Read => ({
+    fields,
+    failure: { system: adapter.id, error, kind },
+  });
   const endpoint = adapter.endpoints[name];
   const rules = adapter.fields[name];
   if (endpoint === undefined || rules === undefined) return failed(`${adapter.id} has no ${name}`);
   const strange = `${question.origin}${'path' in endpoint ? endpoint.path : ''} is not what ${adapter.id} answers`;
   const answer = await question.request(endpoint, known);
   if (answer === null) return failed(strange);
-  if (answer.outcome !== 'ok' || answer.body === null) return failed(answer.error ?? answer.outcome);
+  if (answer.outcome !== 'ok' || answer.body === null)
+    return failed(answer.error ?? answer.outcome, 'request');
   const body = bodyOf(endpoint.parse, answer.body, rules);
   if (body === null) return failed(strange);
   const tooLong = listError(rules, body);
-  if (tooLong !== null) return failed(tooLong);
+  if (tooLong !== null) return failed(tooLong, 'request');
   const given = {
     ...known,
     cluster: question.cluster ?? null,
@@ -80,10 +96,13 @@ const read = async (question: SeedQuery, adapter: Adapter, name: string, known: 
   };
   const fields = evaluateAll(rules, body, question.origin, given);
   const { denial } = fields;
-  return {
-    fields,
-    error: typeof denial === 'string' ? denial : isStatement(fields, adapter, rules) ? null : strange,
-  };
+  if (typeof denial === 'string')
+    return failed(
+      denial,
+      deniesAnything(endpoint, rules, question.origin, given) ? 'strange' : 'denial',
+      fields,
+    );
+  return isStatement(fields, adapter, rules) ? { fields, failure: null } : failed(strange, 'strange', fields);
 };
 
 /** The members that an address lists. Another endpoint may know where those without an address are. */
@@ -125,11 +144,11 @@ const withoutLoginsToHttp = (request: RequestEndpoint): RequestEndpoint => {
 
 /**
  * Detects which of the known systems runs at an address, and reads the members it lists. Never throws; the error is
- * that of the first system tried, verbatim.
+ * the one that says most, verbatim.
  */
 export const querySeed = async (query: SeedQuery): Promise<SeedAnswer> => {
   const question = { ...query, request: withoutLoginsToHttp(query.request) };
-  let first: string | null = null;
+  const failures: SystemFailure[] = [];
   let groups: readonly string[] = [];
   for (const adapter of question.adapters) {
     const main = statementEndpoint(adapter);
@@ -142,8 +161,9 @@ export const querySeed = async (query: SeedQuery): Promise<SeedAnswer> => {
     for (const name of names) {
       const found = await read(question, adapter, name, known);
       known = { ...known, ...found.fields };
-      if (found.error !== null) {
-        first ??= found.error;
+      if (found.failure !== null) {
+        // The other endpoints only stand in for the first, or depend on it.
+        if (failures.at(-1)?.system !== adapter.id) failures.push(found.failure);
         continue;
       }
       return {
@@ -156,5 +176,7 @@ export const querySeed = async (query: SeedQuery): Promise<SeedAnswer> => {
     }
     if (isStrings(known.groups)) groups = known.groups;
   }
-  return { ok: false, error: first ?? `no system is known to ask ${question.origin} for`, groups };
+  const failure = mostTelling(failures);
+  const error = failure?.error ?? `no system is known to ask ${question.origin} for`;
+  return { ok: false, error, failure, groups };
 };

@@ -23,7 +23,12 @@ export interface AddressReport {
   readonly found: readonly MonitoringOption[];
   /** The HTTP status of the address itself; null if it didn't respond. */
   readonly status: number | null;
+  /** Why nothing was found, or nothing but its port, or not the system that it was recognized as. */
   readonly error: string | null;
+  /** The id of the system that answers there, or that its URL names, but that can't be read. */
+  readonly recognized?: string | undefined;
+  /** Its URL let the certificate go unverified, so it can only be monitored with `insecureSkipVerify`. */
+  readonly isUnverified?: true;
   readonly missing?: MissingAccess | undefined;
   /** A TCP check can take a login there. */
   readonly isMysql?: true;

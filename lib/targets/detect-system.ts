@@ -5,6 +5,7 @@ import { systemsSpeaking } from '#lib/detection/service/address-protocol.ts';
 import { querySeed } from '#lib/detection/service/query-seed.ts';
 import { requestByProbe } from '#lib/detection/service/seed-requests.ts';
 import type { RequestEndpoint } from '#lib/detection/service/query-seed.ts';
+import type { SystemFailure } from '#lib/detection/service/telling-failure.ts';
 import { onlyIfAsked } from '#lib/model/targets/withheld-credentials.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
@@ -14,8 +15,8 @@ import type { WireProtocol } from '#lib/systems/service/driver.ts';
 import { PROTOCOLS } from '#lib/systems/service/registry.ts';
 import type { System } from '#lib/systems/system.ts';
 
-import { missingAccess } from './missing-access.ts';
-import type { MissingAccess } from './missing-access.ts';
+import { whyUnread } from './why-unread.ts';
+import type { Unread } from './why-unread.ts';
 
 /** The timeouts of monitoring are too short for a single try on a busy host. */
 const SLOW_MS: Ms = 5000;
@@ -50,22 +51,22 @@ const mayRun = (system: System, isHttp: boolean): boolean => {
 /**
  * Tries the known systems on an address.
  * @param protocol the one that the address is known to speak; null: it is another than HTTP
- * @param onMissing is called with what the address wants, if that is why no system was detected
  */
 export const detectSystem = async (
   member: MemberAccess,
   protocol: string | null,
   connector: Connector,
   now: () => Ms,
-  onMissing?: (missing: MissingAccess) => void,
-): Promise<DetectedSystem[]> => {
+): Promise<Unread & { readonly systems: readonly DetectedSystem[] }> => {
   const { scheme, address } = member;
   const isHttp = protocol === 'http';
   const send = requestByProbe({ ...member, access: onlyIfAsked(member.access) }, connector, {
     wall: now,
     mono: now,
   });
-  let missing: MissingAccess | undefined;
+  const failures = new Map<System, SystemFailure>();
+  const rejecting = new Set<string>();
+  let isTurnedAway = false;
   const timedOut = new Set<System>();
   let retryUntil: Ms | null = null;
   const requestFor =
@@ -78,8 +79,8 @@ export const detectSystem = async (
       return (
         send({ ...endpoint, timeoutMs: Math.max(endpoint.timeoutMs, leastMs) }, known)?.then((answer) => {
           if (isHere && answer.outcome === 'timeout') timedOut.add(system);
-          if (!('path' in endpoint) && answer.status === 401)
-            missing ??= { what: 'login', reason: answer.error ?? '', system: system.id };
+          if (!('path' in endpoint) && answer.status === 401) rejecting.add(system.id);
+          isTurnedAway ||= answer.outcome === 'tls' || answer.status === 401 || answer.status === 403;
           return answer;
         }) ?? null
       );
@@ -91,7 +92,7 @@ export const detectSystem = async (
       request: requestFor(system),
       ...(cluster === undefined ? {} : { cluster }),
     });
-    if (!answer.ok) missing ??= missingAccess([answer.error]);
+    if (!answer.ok && answer.failure !== undefined) failures.set(system, answer.failure);
     if (!answer.ok)
       return cluster === undefined
         ? (await Promise.all(answer.groups.map((group) => detect(system, group)))).flat()
@@ -121,6 +122,22 @@ export const detectSystem = async (
       : systemsSpeaking(protocol, SYSTEMS);
   const tryAll = async (systems: readonly System[]): Promise<DetectedSystem[]> =>
     (await Promise.all(systems.map((system) => detect(system)))).flat();
+  const why = (): Unread =>
+    whyUnread(
+      [...candidates, etcdByMetrics].flatMap((system) => failures.get(system) ?? []),
+      rejecting,
+      protocol,
+      member,
+    );
+  /** Each system would log in again, and a server counts refused logins and failed handshakes. */
+  const tryInTurn = async (systems: readonly System[]): Promise<DetectedSystem[]> => {
+    for (const system of systems) {
+      const found = await detect(system);
+      if (found.length > 0 || isTurnedAway) return found;
+    }
+    return [];
+  };
+  const tryLate = protocol === null || isHttp ? tryAll : tryInTurn;
   let systems = await tryAll(candidates.filter((system) => !needsLibrary(system)));
   // A gateway that only wants a login tells more than the metrics do.
   const { gateway } = etcdByMetrics.endpoints;
@@ -129,14 +146,16 @@ export const detectSystem = async (
     if (byMetrics.length > 0 && (await requestFor(etcdByMetrics)(gateway, {}))?.status === 404)
       systems = byMetrics;
   }
-  const isUnknown = (): boolean => systems.length === 0 && missing === undefined;
+  const isUnknown = (): boolean => {
+    const { missing, recognized } = why();
+    return systems.length === 0 && missing === undefined && (protocol !== null || recognized === undefined);
+  };
   // Late, because libraries take a while to load.
-  if (isUnknown()) systems = await tryAll(candidates.filter(needsLibrary));
+  if (isUnknown()) systems = await tryLate(candidates.filter(needsLibrary));
   // Not at once, because servers leave the requests of other protocols unanswered.
   if (isUnknown() && !isHttp) {
     retryUntil = now() + SLOW_MS;
-    systems = await tryAll([...timedOut]);
+    systems = await tryLate([...timedOut]);
   }
-  if (systems.length === 0 && missing !== undefined) onMissing?.(missing);
-  return systems;
+  return systems.length === 0 ? { systems, ...why() } : { systems };
 };

@@ -1,4 +1,4 @@
-import { detectProtocol } from '#lib/detection/service/address-protocol.ts';
+import { detectProtocol, unknownProtocolError } from '#lib/detection/service/address-protocol.ts';
 import { requestByProbe } from '#lib/detection/service/seed-requests.ts';
 import { createExpositionCache } from '#lib/metrics/exposition/cache.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
@@ -15,7 +15,6 @@ import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import { missingAccess } from './missing-access.ts';
-import type { MissingAccess } from './missing-access.ts';
 import { detectPrometheus } from './prometheus.ts';
 import type { SeenPrometheus } from './prometheus.ts';
 import type { DetectedSystem } from './detect-system.ts';
@@ -32,7 +31,8 @@ const LIVENESS_PATHS = ['/', '/heartbeat', '/healthz', '/health', '/livez', '/-/
 /** Parses the address of an HTTP server, such as `10.0.0.1:9090` or `https://host/prefix`; null if it isn't one. */
 export const parseAddress = (text: string): TargetUrl | null => {
   const parsed = parseTargetUrl(text);
-  return parsed.ok && parsed.url.kind !== 'grpc' && parsed.url.kind !== 'dns' ? parsed.url : null;
+  if (!parsed.ok || parsed.url.protocol !== undefined) return null;
+  return parsed.url.kind === 'grpc' || parsed.url.kind === 'dns' ? null : parsed.url;
 };
 
 /** Counts the samples and metrics of an exposition; null if the response isn't one. */
@@ -87,7 +87,7 @@ const rankOf = (
   return path !== '/' && asked.path.startsWith(path) && status !== null && exists(status) ? -1 : 0;
 };
 
-type Seen = Pick<AddressReport, 'found' | 'status' | 'error' | 'missing' | 'isMysql'>;
+type Seen = Pick<AddressReport, 'found' | 'status' | 'error' | 'missing' | 'recognized' | 'isMysql'>;
 
 const portFinding = (address: string): MonitoringOption => ({
   kind: 'tcp',
@@ -108,18 +108,31 @@ const detectAny = async (
   // The user may have corrected the account at the server.
   connector.gate.attempts(addressOfUrl(new URL(`${scheme}://${address}`)), access).reset();
   const request = requestByProbe(member, connector, { wall: now, mono: now });
-  const { protocol, error, isOpen, isBanned } = await detectProtocol(member, request, connector, true);
+  const { protocol, error, isOpen, isBanned } = await detectProtocol(
+    member,
+    request,
+    connector,
+    true,
+    target.protocol,
+  );
   if (!isOpen) return { found: [], status: null, error };
   const port = portFinding(address);
-  if (isBanned === true) return { found: [{ ...port, failure: error ?? '' }], status: null, error };
+  if (isBanned === true)
+    return {
+      found: [{ ...port, failure: error ?? '' }],
+      status: null,
+      error,
+      recognized: systemOf(protocol ?? '')?.id,
+    };
+  if (protocol === 'ssh' || (target.protocol !== undefined && error !== null))
+    return { found: [port], status: null, error };
   if (protocol === null || protocol === 'http') return detectByHttp(target, connector, now, access);
-  let missing: MissingAccess | undefined;
-  const systems = await detectSystem(member, protocol, connector, now, (wanted) => (missing = wanted));
+  const { systems, ...why } = await detectSystem(member, protocol, connector, now);
   return {
+    ...why,
     found: [...systems.map(systemFinding), port],
     status: null,
-    error: null,
-    missing,
+    error: systems.length > 0 ? null : (why.error ?? unknownProtocolError(address)),
     ...(protocol === 'mysql' && { isMysql: true }),
   };
 };
@@ -163,28 +176,25 @@ const detectByHttp = async (
   try {
     const first = await get(given);
     const member = { scheme, address, access } as const;
-    let wanted: MissingAccess | undefined;
-    const detecting = detectSystem(
-      member,
-      first.ok ? 'http' : null,
-      connector,
-      now,
-      (missing) => (wanted = missing),
-    );
+    const detecting = detectSystem(member, first.ok ? 'http' : null, connector, now);
     const port = portFinding(address);
     if (!first.ok) {
-      const found = (await detecting).map(systemFinding);
-      if (found.length > 0) return { found: [...found, port], status: null, error: null };
-      const failed = { status: null, error: first.error };
-      const missing = missingAccess([first.error]) ?? wanted;
-      if (missing !== undefined) return { ...failed, found: [port], missing };
+      const { systems, ...why } = await detecting;
+      if (systems.length > 0)
+        return { found: [...systems.map(systemFinding), port], status: null, error: null };
+      const missing = missingAccess([first.error]) ?? why.missing;
+      const failed = { status: null, error: why.error ?? first.error, recognized: why.recognized, missing };
+      const check = { kind: 'heartbeat', path: given, what: given, failure: first.error, members: [] };
+      const found = given === '/' ? [port] : [check, port];
+      // A check may well be added to tell when a certificate has been renewed.
+      if (missing?.what === 'tls') return { ...failed, found };
+      if ((missing ?? why.recognized) !== undefined) return { ...failed, found: [port] };
       const grpc = await detectCheck('grpc', target, connector, now, access);
       if (grpc.found.length > 0 || grpc.missing !== undefined)
         return { ...grpc, found: [...grpc.found, port], status: null };
-      const check = { kind: 'heartbeat', path: given, what: given, failure: first.error, members: [] };
-      return { ...failed, found: given === '/' ? [port] : [check, port] };
+      return { ...failed, found };
     }
-    const [systems, prometheus, metrics, ...alive] = await Promise.all([
+    const [{ systems, ...why }, prometheus, metrics, ...alive] = await Promise.all([
       detecting,
       detectPrometheus(get, url.hostname, prefixesOf(url)),
       given === metricsPath ? first : get(metricsPath),
@@ -202,8 +212,9 @@ const detectByHttp = async (
       port,
     ];
     const errors = [first, metrics].map((answer) => (answer.ok ? `HTTP ${answer.status}` : answer.error));
-    const missing = systems.length > 0 ? undefined : (missingAccess(errors) ?? wanted);
-    return { found, status: first.status, error: null, missing };
+    const missing = systems.length > 0 ? undefined : (missingAccess(errors) ?? why.missing);
+    const error = why.error ?? (found.length === 1 ? `${base} answered ${first.status}` : null);
+    return { found, status: first.status, error, recognized: why.recognized, missing };
   } finally {
     void agent.destroy();
   }

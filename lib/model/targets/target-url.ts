@@ -1,3 +1,5 @@
+import { DATABASE_SCHEMES, parseDatabaseUrl } from './database-url.ts';
+import type { DatabaseUrl, TlsMode } from './database-url.ts';
 import { DNS_PORT, DNS_TYPES, dnsName } from './dns-check.ts';
 import type { DnsType } from './dns-check.ts';
 import { isIcmp, parseHostPort, portOf, toHostPort } from './host-port.ts';
@@ -22,10 +24,19 @@ export interface TargetUrl {
   /** With the query. */
   readonly path: string;
   readonly settings: UrlSettings;
+  /** The only protocol that may be sent there. Absent: it has to be detected. */
+  readonly protocol?: string;
+  /** Absent: as `scheme` says. */
+  readonly tls?: TlsMode;
+  /** Further servers of the same cluster. */
+  readonly others?: readonly HostPort[];
 }
 
 type Failed = { readonly ok: false; readonly error: string };
-type Parsed = { readonly ok: true; readonly url: TargetUrl } | Failed;
+/** The login of a database's URL stays beside `url`, so that nothing takes it for a part of the address. */
+type Parsed =
+  | ({ readonly ok: true; readonly url: TargetUrl } & Partial<Pick<DatabaseUrl, 'login' | 'shown'>>)
+  | Failed;
 
 const SCHEMES = new Map<string, Pick<TargetUrl, 'kind' | 'scheme'>>([
   ['http', { kind: null, scheme: 'http' }],
@@ -72,23 +83,38 @@ const withService = (url: TargetUrl, { pathname, search }: URL): Parsed => {
   return { ok: true, url: pathname === '/' ? url : { ...url, settings: { grpcService: pathname.slice(1) } } };
 };
 
+const ofDatabase = ({
+  protocol,
+  addresses: [address, ...others],
+  tls,
+  login,
+  shown,
+}: DatabaseUrl): Parsed => {
+  const scheme = tls === 'required' || tls === 'verified' ? 'https' : 'http';
+  const url: TargetUrl = { kind: null, scheme, address, path: '/', settings: {}, protocol, tls, others };
+  return { ok: true, url, login, shown };
+};
+
 /**
  * Parses an address, ignoring spaces around it. An error says how to fix it, and quotes no secrets.
- * @param fallback the scheme of an address that has none
+ * @param fallback the scheme of an address that has none. Absent: it may or may not use TLS
  */
-export const parseTargetUrl = (text: string, fallback = 'http'): Parsed => {
+export const parseTargetUrl = (text: string, fallback?: string): Parsed => {
   if (isIcmp(text)) return failed(NO_ICMP);
-  const [, written = fallback, authority = '', rest = ''] =
+  const whole = fallback === undefined || text.includes('://') ? text.trim() : `${fallback}://${text.trim()}`;
+  const database = parseDatabaseUrl(whole);
+  if (database !== null) return typeof database === 'string' ? failed(database) : ofDatabase(database);
+  const [, written = fallback ?? 'http', authority = '', rest = ''] =
     /^(?:([a-z][\w+.-]*):\/\/)?([^/?#]*)(.*)$/is.exec(text.trim()) ?? [];
   const known = SCHEMES.get(written.toLowerCase());
   if (known === undefined)
     return failed(
-      `${written}:// isn’t supported; write host:port, or use one of ${[...SCHEMES.keys()].join(', ')}`,
+      `${written}:// isn’t supported; write host:port, or use one of ${[...SCHEMES.keys(), ...DATABASE_SCHEMES].join(', ')}`,
     );
   const { kind, scheme } = known;
   const host = parseHostPort(decoded(authority));
   if (!host.ok) {
-    if (text.includes('@'))
+    if (/@|password=/i.test(text))
       return failed('a user and a password belong in the credentials, not in the address');
     return kind === 'dns' && authority === '' ? failed(`the DNS server is missing; ${DNS_FORM}`) : host;
   }
@@ -97,7 +123,8 @@ export const parseTargetUrl = (text: string, fallback = 'http'): Parsed => {
   const url = { kind, scheme, address: toHostPort(`${parts.hostname}:${port}`), path: '/', settings: {} };
   if (kind === 'dns') return withDnsQuery(url, parts);
   if (kind === 'grpc') return withService(url, parts);
-  return { ok: true, url: { ...url, path: `${parts.pathname}${parts.search}` } };
+  const path = `${parts.pathname}${parts.search}`;
+  return { ok: true, url: { ...url, path, ...(!whole.includes('://') && { tls: 'optional' }) } };
 };
 
 interface Shown extends UrlSettings {
@@ -112,6 +139,7 @@ export const urlSchemeOf = ({ kind, scheme }: Pick<Shown, 'kind' | 'scheme'>): s
   if (kind === 'grpc') return scheme === 'https' ? 'grpcs' : 'grpc';
   if (kind.startsWith('redis')) return scheme === 'https' ? 'rediss' : 'redis';
   if (kind === 'tcp') return scheme === 'https' ? 'tls' : 'tcp';
+  if (DATABASE_SCHEMES.includes(kind)) return scheme === 'https' ? 'tls' : kind;
   return kind === 'dns' ? kind : scheme;
 };
 

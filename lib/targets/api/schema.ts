@@ -8,6 +8,7 @@ import { systemForm } from '#lib/model/targets/system-form.ts';
 import { checkSettings } from '../check-settings.ts';
 import { enteredCredentials } from '../credentials.ts';
 import { TARGET_KINDS } from '../kinds.ts';
+import { MISSING } from '../missing-access.ts';
 import { sensitivitySettings } from '../sensitivity-settings.ts';
 import { clientCheckSettings } from '../client-check-settings.ts';
 
@@ -18,6 +19,7 @@ const systemName = z.string().nullable();
 
 /** `POST /api/targets/probe { url }`: detects what is running at an address before monitoring it. */
 export const ProbeAddressSchema = z.object({
+  /** That of a database may have a login, which fills in what `credentials` lacks. */
   url: z.string().min(1).max(2000),
   credentials: enteredCredentials.optional(),
 });
@@ -45,14 +47,20 @@ export const AddressReportSchema = z.object({
   ),
   /** HTTP status of the address itself; null: no HTTP response. */
   status: z.number().nullable(),
-  /** Why nothing was detected, verbatim. */
+  /** Why nothing was detected, or only an open port, or why `recognized` can't be read. Verbatim. */
   error: z.string().nullable(),
+  /** The system that answers there, or that its URL names, but that can't be read. */
+  recognized: z
+    .object({ kind: z.enum(TARGET_KINDS), system: systemName, form: systemForm.optional() })
+    .optional(),
+  /** The `sslmode` of the URL let its certificate go unverified, so add it with `insecureSkipVerify`. */
+  isUnverified: z.literal(true).optional(),
   /** What the address wants before it can be read. */
   missing: z
     .object({
-      what: z.enum(['ca', 'certificate', 'login']),
+      what: z.enum(MISSING),
       reason: z.string(),
-      /** The id of the system in whose protocol the login was refused, if that is known. */
+      /** The id of the system in whose protocol it said so, if that is known. */
       system: z.string().optional(),
       form: systemForm.optional(),
     })

@@ -14,9 +14,9 @@ import { hasReadCheck } from '#lib/detection/plan-clients.ts';
 import { formOf, systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
 import type { AddedTarget } from '../added-target.ts';
-import type { AddressReport } from '../address-report.ts';
 import type { Credentials } from '../credentials.ts';
 import { removedTargetAt } from '../past-added-targets.ts';
+import { probeUrl } from '../probe-url.ts';
 import type {
   AddedTargetsDto,
   AddressReportDto,
@@ -42,28 +42,14 @@ const clusterAt = async (addresses: readonly string[]): Promise<string | undefin
     ?.job;
 };
 
-/** Servers answer plain HTTP on a TLS port with 400, or not at all. */
-const isOnlyOpen = ({ found, status, missing }: AddressReport): boolean =>
-  missing === undefined &&
-  (status ?? 400) === 400 &&
-  found.length > 0 &&
-  found.every(({ kind, failure }) => kind === 'tcp' || (kind === 'heartbeat' && failure !== undefined));
-
-/** An address without a scheme is also tried with TLS. */
-const probeWithOrWithoutTls = async (text: string, credentials?: Credentials): Promise<AddressReport> => {
-  const parsed = parseTargetUrl(text);
-  if (!parsed.ok) throw new Problem('bad-request', `url: ${parsed.error}`, 'url');
-  const plain = await live().targets.probeAddress(parsed.url, credentials);
-  if (text.includes('://') || !isOnlyOpen(plain)) return plain;
-  const secured = await live().targets.probeAddress({ ...parsed.url, scheme: 'https' }, credentials);
-  // MySQL offers both at one port, by default with a certificate that a TCP check couldn't verify.
-  if (plain.isMysql === true && secured.found.every(({ kind }) => kind === 'tcp')) return plain;
-  return isOnlyOpen(secured) || secured.found.length === 0 ? plain : secured;
-};
-
 /** Detects what is running at an address before monitoring it. */
 export const probeAddress = async (text: string, credentials?: Credentials): Promise<AddressReportDto> => {
-  const seen = await probeWithOrWithoutTls(text, credentials);
+  const parsed = parseTargetUrl(text);
+  if (!parsed.ok) throw new Problem('bad-request', `url: ${parsed.error}`, 'url');
+  const { recognized, ...seen } = await probeUrl(live().targets.probeAddress, parsed.url, {
+    ...(credentials?.token === undefined && parsed.login),
+    ...credentials,
+  });
   // A member that serves several clusters, such as a Sentinel, is added once for each name.
   const members = seen.found.find(({ kind, name }) => systemOf(kind) !== null && name === undefined)?.members;
   // The loopback addresses of another host aren't ours.
@@ -72,6 +58,10 @@ export const probeAddress = async (text: string, credentials?: Credentials): Pro
     .filter((each) => each !== '' && (isLocal(seen.address) || !isLocal(each)));
   return {
     ...seen,
+    recognized:
+      recognized === undefined
+        ? undefined
+        : { kind: recognized, system: systemName(recognized), form: formOf(recognized) },
     missing: seen.missing && { ...seen.missing, form: formOf(seen.missing.system ?? '') },
     monitoredAs: listed === undefined ? undefined : await clusterAt([seen.address, ...listed]),
     found: seen.found.map((finding) => ({

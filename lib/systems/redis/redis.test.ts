@@ -211,7 +211,7 @@ void describe('Redis', () => {
         access: OPEN_ACCESS,
       } as const;
       const found = await detectSystem(member, 'redis', createConnector(), () => performance.now());
-      return found.map(({ name, facts, members }) => [name, facts, members.length]);
+      return found.systems.map(({ name, facts, members }) => [name, facts, members.length]);
     };
     assert.deepEqual(await findAt(['cache']), [[undefined, 'redis, sentinel, epoch 7', 6]]);
     assert.deepEqual(await findAt(['cache', 'Queue']), [

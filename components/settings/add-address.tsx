@@ -1,21 +1,18 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { toast } from 'sonner';
-import useSWR from 'swr';
 
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
-import { Glyph, Marked } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { clusterHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { isTyping } from '#components/shell/typing.ts';
-import { useDebounced } from '#components/shell/use-debounced.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { defaultIntervalMs, suggestedIntervalMs } from '#lib/model/targets/suggested-interval.ts';
 import { isTargetName, nameFromTitle, suggestedName } from '#lib/model/targets/suggested-name.ts';
-import { takesCredentials } from '#lib/model/targets/target-kinds.ts';
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { AddressReportDto } from '#lib/targets/api/schema.ts';
@@ -26,33 +23,19 @@ import { CheckFields, checkFor } from './check-fields.tsx';
 import type { Check } from './check-fields.tsx';
 import { CredentialFields } from './credential-fields.tsx';
 import type { Credentials } from './credential-fields.tsx';
+import { credentialsFor } from './credentials-for.ts';
 import { DependencyField } from './dependency-field.tsx';
 import { IntervalField } from './interval-field.tsx';
 import { KeepMetricsField } from './keep-metrics-field.tsx';
+import { LoginStatements } from './login-statements.tsx';
 import { NameFields } from './name-fields.tsx';
 import type { Names } from './name-fields.tsx';
+import { ProbeStatus } from './probe-status.tsx';
 import { TargetKind } from './target-kind.tsx';
+import { useAddressReport } from './use-address-report.ts';
 
-const TYPING_MS = 400;
 /** How many targets of a Prometheus to list before it is added. */
 const SHOWN = 5;
-
-/** Probes an address after the user stops typing. Entering the same address again repeats the probe. */
-const useAddressReport = (address: string, credentials: Credentials) => {
-  const body = { url: address.trim(), credentials };
-  const typed = JSON.stringify(body);
-  const current = useDebounced(typed, TYPING_MS) === typed;
-  const { data, error, isLoading } = useSWR<AddressReportDto, Error>(
-    body.url === '' || !current ? null : ['/api/targets/probe', typed],
-    () => request('post /api/targets/probe', { body }),
-    { revalidateOnFocus: false, shouldRetryOnError: false },
-  );
-  return {
-    report: current ? data : undefined,
-    error: current ? error : undefined,
-    isProbing: address.trim() !== '' && (!current || isLoading),
-  };
-};
 
 const Choice = ({
   report,
@@ -68,7 +51,8 @@ const Choice = ({
   return (
     <fieldset className="grid gap-1">
       <legend className="note mb-1">
-        {t('ui.watch.as')} · {t('ui.watch.answers', { elapsedMs: Math.round(report.elapsedMs) })}
+        {t('ui.watch.as')}
+        {report.elapsedMs > 0 && ` · ${t('ui.watch.answers', { elapsedMs: Math.round(report.elapsedMs) })}`}
       </legend>
       {report.found.map((finding, i) => (
         <label
@@ -117,6 +101,7 @@ interface Draft extends Check, Names {
 const WatchForm = ({
   id,
   report,
+  hosts,
   credentials,
   draft: { name: typed, title = '', intervalMs, ...entered },
   names,
@@ -129,6 +114,8 @@ const WatchForm = ({
   credentials: Credentials;
   id: string;
   report: AddressReportDto;
+  /** All that its URL lists. */
+  hosts: readonly string[];
   onAdded: () => void;
 }) => {
   const t = useTranslations();
@@ -152,22 +139,20 @@ const WatchForm = ({
   const chosenMs =
     intervalMs ?? (suggestedMs === defaultIntervalMs(kind) || names.includes(name) ? null : suggestedMs);
   const { error, isBusy, submit } = useSubmit(async () => {
-    await request('post /api/targets', {
-      body: {
-        kind,
-        path,
-        address,
-        scheme,
-        name,
-        ...(title.trim() === '' ? {} : { title }),
-        ...(suggestedMs === null || chosenMs === null ? {} : { intervalMs: chosenMs }),
-        // They may have been entered to detect another system at that port.
-        ...((kind === 'tcp' ? report.isMysql === true : takesCredentials(kind)) ? { credentials } : {}),
-        ...(form.needsStore && dependsOn.length > 0 ? { dependsOn } : {}),
-        ...(keepMetrics && form.servesMetrics ? { keepMetrics } : {}),
-        ...check,
-      },
-    });
+    const body = {
+      kind,
+      path,
+      scheme,
+      name,
+      ...(title.trim() === '' ? {} : { title }),
+      ...(suggestedMs === null || chosenMs === null ? {} : { intervalMs: chosenMs }),
+      credentials: credentialsFor(kind, form, report, credentials),
+      ...(form.needsStore && dependsOn.length > 0 ? { dependsOn } : {}),
+      ...(keepMetrics && form.servesMetrics ? { keepMetrics } : {}),
+      ...check,
+    };
+    for (const each of new Set([address, ...hosts]))
+      await request('post /api/targets', { body: { ...body, address: each } });
     toast(t('ui.watch.added', { address, name: title.trim() || name }));
     onAdded();
   });
@@ -187,6 +172,7 @@ const WatchForm = ({
       {kind !== 'heartbeat' && finding.failure !== undefined && (
         <p className="text-12 wrap-anywhere text-suspect-ink">{finding.failure}</p>
       )}
+      {kind === 'tcp' && <p className="note">{t('ui.watch.port-only')}</p>}
       {finding.kind === 'prometheus' && <Scraped members={finding.members} />}
       <NameFields name={name} title={title} isFixed={finding.name !== undefined} onChange={onChange} />
       {suggestedMs !== null && (
@@ -207,56 +193,25 @@ const WatchForm = ({
   );
 };
 
-const ProbeStatus = ({ seen, isEmpty }: { seen: ReturnType<typeof useAddressReport>; isEmpty: boolean }) => {
-  const t = useTranslations();
-  const { missing, monitoredAs } = seen.report ?? {};
-  return (
-    <div role="status" className="grid gap-1">
-      {seen.isProbing && <span className="note">{t('ui.watch.looking')}</span>}
-      {seen.error !== undefined && <span className="text-down-ink">{seen.error.message}</span>}
-      {seen.report?.error === null && isEmpty && missing === undefined && (
-        <Marked
-          glyph="suspect"
-          ink="text-suspect-ink"
-          word={t('ui.start.no-prometheus', { address: seen.report.address })}
-        />
-      )}
-      {seen.report?.status != null &&
-        seen.report.status >= 400 &&
-        missing === undefined &&
-        seen.report.found[0]?.system == null &&
-        seen.report.found[0]?.kind !== 'grpc' && (
-          <Marked
-            glyph="suspect"
-            ink="text-suspect-ink"
-            word={t('ui.watch.status', { address: seen.report.address, status: seen.report.status })}
-          />
-        )}
-      {seen.report?.error != null && missing === undefined && (
-        <>
-          <Marked
-            glyph="down"
-            ink="text-down-ink"
-            word={t(seen.report.found.length === 0 ? 'ui.watch.nothing' : 'ui.watch.only-open', {
-              address: seen.report.address,
-            })}
-          />
-          <pre className="well whitespace-pre-wrap">{seen.report.error}</pre>
-          {seen.report.found.length > 0 && <span className="note">{t('ui.watch.maybe-secured')}</span>}
-        </>
-      )}
-      {missing !== undefined && (
-        <>
-          <span className="text-suspect-ink">{t(`ui.watch.missing.${missing.what}`)}</span>
-          <span className="font-mono text-12 break-words text-ink-2">{missing.reason}</span>
-        </>
-      )}
-      {monitoredAs !== undefined && (
-        <span className="text-suspect-ink">{t('ui.watch.twice', { name: monitoredAs })}</span>
-      )}
-    </div>
-  );
-};
+/** What TLS settings may mend. */
+const OF_TLS: ReadonlySet<string | undefined> = new Set(['ca', 'certificate', 'tls']);
+
+/** Whether only a port check is left of something that needs more, or that can't be read. */
+const isFallback = ({ found, missing, recognized }: AddressReportDto): boolean =>
+  (missing ?? recognized) !== undefined && found.every(({ kind }) => kind === 'tcp');
+
+/** For a user who doesn't wait for the probe. */
+const portReport = (address: string): AddressReportDto => ({
+  address,
+  scheme: 'http',
+  found: [{ kind: 'tcp', system: null, path: '/', what: address, members: [] }],
+  status: null,
+  error: null,
+  elapsedMs: 0,
+});
+
+const isKeystroke = (event: Event): boolean =>
+  event instanceof InputEvent && event.inputType !== 'insertFromPaste' && (event.data ?? '').length <= 1;
 
 /** Probes an address that the user enters, shows what it found, and adds it to the monitored targets. */
 export const WatchAddress = ({
@@ -277,11 +232,24 @@ export const WatchAddress = ({
   const [address, setAddress] = useState('');
   const [entered, setEntered] = useState<Credentials | null>(null);
   const [draft, setDraft] = useState<Draft>({});
+  const [wantsPort, setWantsPort] = useState(false);
+  const [isUnprobed, setUnprobed] = useState(false);
   const credentials = entered ?? {};
+  const parsed = parseTargetUrl(address);
+  const url = parsed.ok ? parsed.url : null;
+  /** Moves the login of a database's URL into the credentials. */
+  const takeLogin = (text: string): void => {
+    const next = parseTargetUrl(text);
+    if (!next.ok || next.shown === undefined || Object.keys(next.login ?? {}).length === 0) return;
+    setAddress(next.shown);
+    setEntered({ ...next.login });
+  };
   // Secrets were meant for the address that they were entered with.
   const changeAddress = (next: string): void => {
     setAddress(next);
     setEntered(null);
+    setWantsPort(false);
+    setUnprobed(false);
     // The new address says what to ask for.
     setDraft(({ grpcService: _service, dnsName: _name, dnsType: _type, ...rest }) => rest);
   };
@@ -290,16 +258,21 @@ export const WatchAddress = ({
     setDraft({});
     onAdded();
   };
-  const seen = useAddressReport(address, credentials);
-  const found = seen.report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
-  // It outlasts the probes that follow a change of credentials, so that their fields stay in place.
-  const [isMysql, setMysql] = useState(false);
-  if (seen.report !== undefined && (seen.report.isMysql === true) !== isMysql) setMysql(!isMysql);
-  const parsed = parseTargetUrl(address);
-  const url = parsed.ok ? parsed.url : null;
+  // While a URL is being typed, its password mustn't go to each host that is a beginning of the real one.
+  const isTyped = parsed.ok && Object.keys(parsed.login ?? {}).length > 0;
+  const seen = useAddressReport(isTyped || isUnprobed ? '' : address, credentials);
+  const report = isUnprobed && url !== null ? portReport(url.address) : seen.report;
+  const found = report?.found.filter(({ kind }) => only === null || kind === only) ?? [];
+  const hosts: readonly string[] = url === null ? [] : [url.address, ...(url.others ?? [])];
+  const last = hosts.includes(seen.lastReport?.address ?? '') ? seen.lastReport : undefined;
+  const systemForm = last?.recognized?.form ?? last?.found[0]?.form;
+  const wanted = last?.missing?.what;
+  const mayBeTls =
+    (last ?? url)?.scheme === 'https' || (systemForm?.needsUser === true && url?.tls !== undefined);
+  const isHeldBack = report !== undefined && isFallback(report) && url?.kind !== 'tcp' && !wantsPort;
   const enter = (next: Credentials): void => {
     // Once TLS was found at a bare address, its secrets aren't tried in plain text.
-    if (seen.report?.scheme === 'https' && !address.includes('://')) setAddress(`https://${address.trim()}`);
+    if (report?.scheme === 'https' && !address.includes('://')) setAddress(`https://${address.trim()}`);
     setEntered(next);
   };
   const form = useId();
@@ -319,40 +292,74 @@ export const WatchAddress = ({
           form={form} // Enter submits the form below
           spellCheck={false}
           autoComplete="off"
-          onChange={(event) => changeAddress(event.target.value)}
+          onChange={({ target, nativeEvent }) => {
+            changeAddress(target.value);
+            if (!isKeystroke(nativeEvent)) takeLogin(target.value);
+          }}
+          onBlur={() => takeLogin(address)}
+          onKeyDown={({ key }) => key === 'Enter' && takeLogin(address)}
         />
       </Field>
-      <ProbeStatus seen={seen} isEmpty={found.length === 0} />
-      {(entered !== null || seen.report?.missing !== undefined) && (
+      {isTyped && <p className="note">{t('ui.watch.typed-login')}</p>}
+      <ProbeStatus seen={seen} hasUser={credentials.username !== undefined} isEmpty={found.length === 0} />
+      {report?.isMysql === true &&
+        report.error === null &&
+        report.scheme === 'http' &&
+        url?.protocol === undefined && <p className="note">{t('ui.watch.plain-mysql')}</p>}
+      {(wanted !== undefined || (entered !== null && last?.found.length !== 0)) && (
         <CredentialFields
-          form={seen.report?.missing?.form ?? found[0]?.form}
-          isMysqlLogin={isMysql}
+          form={systemForm}
+          isMysqlLogin={last?.isMysql === true && (wantsPort || url?.kind === 'tcp')}
           value={credentials}
-          isTls={(seen.report ?? url)?.scheme === 'https'}
+          tls={OF_TLS.has(wanted) ? 'needed' : mayBeTls ? 'possible' : 'none'}
           onChange={enter}
         />
       )}
-      {seen.report !== undefined && found.length > 0 && (
+      {last?.recognized?.form?.logins !== undefined && !wantsPort && (
+        <LoginStatements
+          logins={last.recognized.form.logins}
+          isOpen={wanted === 'login' || wanted === 'privilege'}
+        />
+      )}
+      {seen.isSlow && only === null && entered === null && (
+        <Button className="ghost justify-self-start" onClick={() => setUnprobed(true)}>
+          {t('ui.watch.check-port')}
+        </Button>
+      )}
+      {isHeldBack && (
+        <div className="flex flex-wrap gap-2">
+          <Button disabled={seen.isProbing} onClick={seen.repeat}>
+            {t('ui.watch.try-again')}
+          </Button>
+          {found.length > 0 && (
+            <Button className="ghost" onClick={() => setWantsPort(true)}>
+              {t('ui.watch.check-port')}
+            </Button>
+          )}
+        </div>
+      )}
+      {report !== undefined && found.length > 0 && !isHeldBack && (
         <WatchForm
-          key={seen.report.address}
+          key={report.address}
           id={form}
           draft={draft}
           names={names}
           onChange={(change) => setDraft({ ...draft, ...change })}
           credentials={credentials}
-          report={{ ...seen.report, found }}
+          report={{ ...report, found }}
+          hosts={hosts}
           onAdded={added}
         />
       )}
-      {only === null &&
-        url !== null &&
-        seen.report?.found.length === 0 &&
-        seen.report.missing === undefined && <AddViaObserver url={url} onAdded={added} />}
+      {only === null && url !== null && report?.found.length === 0 && report.missing === undefined && (
+        <AddViaObserver url={url} login={credentials} onAdded={added} />
+      )}
       {only === null &&
         entered === null &&
         url?.kind !== 'dns' &&
         found.length > 0 &&
-        seen.report?.missing === undefined && (
+        !isUnprobed &&
+        wanted === undefined && (
           <Button className="ghost justify-self-start" onClick={() => setEntered({})}>
             {t('ui.watch.enter-credentials')}
           </Button>

@@ -21,14 +21,24 @@ import { NameFields } from './name-fields.tsx';
 import type { Names } from './name-fields.tsx';
 
 /** Adds an address that this instance doesn't reach, so that the user has to say what runs there. */
-export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () => void }) => {
+export const AddViaObserver = ({
+  url,
+  login,
+  onAdded,
+}: {
+  url: TargetUrl;
+  /** What its URL had. */ login: Credentials;
+  onAdded: () => void;
+}) => {
   const t = useTranslations();
   const { observers = [], systems = [] } = useJson(apiAddress('/api/observers')).data ?? {};
   const [chosen, setChosen] = useState<string>();
-  const [kind, setKind] = useState<string>(url.kind ?? 'heartbeat');
+  const [kind, setKind] = useState<string>(url.kind ?? url.protocol ?? 'heartbeat');
   const [check, setCheck] = useState<Check>(url.settings);
   const [names, setNames] = useState<Names>({});
-  const [credentials, setCredentials] = useState<Credentials>({});
+  const [credentials, setCredentials] = useState<Credentials>(
+    url.tls === 'required' ? { insecureSkipVerify: true, ...login } : login,
+  );
   const { address, scheme, path } = url;
   const taken = useSnapshot().clusters.map(({ id }) => id);
   const {
@@ -85,7 +95,7 @@ export const AddViaObserver = ({ url, onAdded }: { url: TargetUrl; onAdded: () =
         <CredentialFields
           isMysqlLogin={kind === 'tcp'}
           value={credentials}
-          isTls={scheme === 'https'}
+          tls={scheme === 'https' ? 'needed' : 'none'}
           onChange={setCredentials}
         />
       )}

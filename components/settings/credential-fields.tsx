@@ -5,28 +5,32 @@ import type { WatchRequestDto } from '#lib/targets/api/schema.ts';
 import type { SystemForm } from '#lib/model/targets/system-form.ts';
 
 import { PairsField } from './pairs-field.tsx';
+import { TlsFields } from './tls-fields.tsx';
 
 export type Credentials = NonNullable<WatchRequestDto['credentials']>;
 
 const MECHANISMS = SASL_MECHANISMS.filter((each) => each !== 'OAUTHBEARER');
 
-/** The login for a target, and its certificates if it has TLS. Empty fields are left out of the value. */
+/** The login for a target, and its TLS settings. Empty fields are left out of the value. */
 export const CredentialFields = ({
   value,
-  isTls,
+  tls,
   form = {},
   isMysqlLogin,
   onChange,
 }: {
   value: Credentials;
-  isTls: boolean;
+  /** Whether its TLS settings are left out, folded or shown. */
+  tls: 'none' | 'possible' | 'needed';
   /** That of the target's system, as far as it is known. */
   form?: SystemForm | undefined;
+  /** It is for a TCP check. */
   isMysqlLogin: boolean;
   onChange: (value: Credentials) => void;
 }) => {
   const t = useTranslations();
-  const propsOf = (name: Exclude<keyof Credentials, 'headers' | 'saslMechanism' | 'insecureSkipVerify'>) => ({
+  const needsUser = isMysqlLogin || form.needsUser === true;
+  const propsOf = (name: 'username' | 'password' | 'token' | 'database') => ({
     value: value[name] ?? '',
     spellCheck: false,
     onChange: (event: { target: { value: string } }) =>
@@ -35,26 +39,29 @@ export const CredentialFields = ({
   return (
     <div className="grid gap-3">
       {isMysqlLogin && <p className="note">{t('ui.watch.credentials.mysql')}</p>}
-      {isTls &&
-        (['ca', 'cert', 'key'] as const).map((name) => (
-          <Field key={name} label={t(`ui.watch.credentials.${name}`)}>
-            <textarea
-              className="field min-h-14 font-mono text-12"
-              rows={2}
-              placeholder="-----BEGIN …"
-              autoComplete="off"
-              {...propsOf(name)}
-            />
-          </Field>
-        ))}
-      <Field label={t('ui.watch.credentials.username')}>
-        <input className="field" autoComplete="off" {...propsOf('username')} />
-      </Field>
-      {(isMysqlLogin ? (['password'] as const) : (['password', 'token'] as const)).map((name) => (
-        <Field key={name} label={t(`ui.watch.credentials.${name}`)}>
-          <input className="field" type="password" autoComplete="new-password" {...propsOf(name)} />
+      <div className="grid grid-cols-2 gap-3">
+        <Field label={t('ui.watch.credentials.username')}>
+          <input className="field w-full" autoComplete="off" {...propsOf('username')} />
         </Field>
-      ))}
+        <Field label={t('ui.watch.credentials.password')}>
+          <input
+            className="field w-full"
+            type="password"
+            autoComplete="new-password"
+            {...propsOf('password')}
+          />
+        </Field>
+      </div>
+      {(!needsUser || value.token !== undefined) && (
+        <Field label={t('ui.watch.credentials.token')}>
+          <input className="field" type="password" autoComplete="new-password" {...propsOf('token')} />
+        </Field>
+      )}
+      {(form.settings?.includes('database') === true || value.database !== undefined) && (
+        <Field label={t('ui.watch.credentials.database')}>
+          <input className="field" autoComplete="off" placeholder="postgres" {...propsOf('database')} />
+        </Field>
+      )}
       {(form.settings?.includes('sasl_mechanism') === true || value.saslMechanism !== undefined) && (
         <Field label={t('ui.watch.credentials.mechanism')}>
           <select
@@ -71,7 +78,8 @@ export const CredentialFields = ({
           </select>
         </Field>
       )}
-      <details hidden={isMysqlLogin}>
+      {tls !== 'none' && <TlsFields value={value} isNeeded={tls === 'needed'} onChange={onChange} />}
+      <details hidden={needsUser}>
         <summary className="cursor-pointer text-ink-2">{t('ui.watch.credentials.headers')}</summary>
         <div className="mt-3">
           <PairsField

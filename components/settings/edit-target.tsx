@@ -67,16 +67,29 @@ export const EditTarget = ({
     target.hasCredentials && !isCopy ? undefined : {},
   );
   const parsed = parseTargetUrl(url, urlSchemeOf(target));
-  const { scheme } = parsed.ok ? parsed.url : target;
+  // Only a probe could tell whether the server has the TLS that its URL prefers.
+  const { scheme } = parsed.ok && parsed.url.tls !== 'preferred' ? parsed.url : target;
   const changeUrl = (text: string): void => {
     setUrl(text);
     const next = parseTargetUrl(text, urlSchemeOf(target));
     if (next.ok && next.url.kind === target.kind) setCheck({ ...check, ...next.url.settings });
   };
+  /** A URL of a database brings its login along. */
+  const takeLogin = (text: string): void => {
+    const next = parseTargetUrl(text, urlSchemeOf(target));
+    if (!next.ok || next.shown === undefined || Object.keys(next.login ?? {}).length === 0) return;
+    setUrl(next.shown);
+    setCredentials({
+      ...credentials,
+      ...next.login,
+      ...(next.url.tls === 'required' && { insecureSkipVerify: true }),
+    });
+  };
   /** Nothing if the address is untouched: parsing normalizes it, which would count as a move. */
   const changedPlace = () => {
     if (url.trim() === storedUrl) return {};
     if (!parsed.ok) throw new Error(parsed.error);
+    if (Object.keys(parsed.login ?? {}).length > 0) throw new Error(t('ui.watch.login-in-address'));
     const { kind, address, path } = parsed.url;
     const isMemberPort = kind === 'tcp' && target.system !== null;
     if (kind !== null && kind !== target.kind && !isMemberPort) throw new Error(t('ui.watch.other-kind'));
@@ -134,7 +147,12 @@ export const EditTarget = ({
         <p className="text-12 text-suspect-ink">{t('ui.watch.copy-secrets')}</p>
       )}
       <Field label={t('ui.watch.address')}>
-        <input className="field font-mono" value={url} onChange={(event) => changeUrl(event.target.value)} />
+        <input
+          className="field font-mono"
+          value={url}
+          onChange={(event) => changeUrl(event.target.value)}
+          onBlur={() => takeLogin(url)}
+        />
       </Field>
       {defaultMs !== null && (
         <div className="grid grid-cols-2 gap-3">
@@ -184,7 +202,7 @@ export const EditTarget = ({
             form={target.form}
             isMysqlLogin={target.kind === 'tcp'}
             value={credentials}
-            isTls={scheme === 'https'}
+            tls={scheme === 'https' ? 'needed' : 'none'}
             onChange={setCredentials}
           />
         )

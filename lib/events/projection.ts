@@ -143,6 +143,8 @@ export const ClusterStatusSchema = z.object({
       words: z.array(z.string()).optional(),
       term: TermSchema.nullable(),
       leader: z.string().nullable(),
+      /** The other replica through which it follows the leader. Absent: it follows directly. */
+      source: z.string().optional(),
       agrees: z.boolean().nullable(),
       readError: z.string().nullable(),
     }),

@@ -29,9 +29,17 @@ const byState = (status: ClusterStatus, outlook: Outlook | null): PartAnswer | n
   return outlook.isStalled ? no(message('why.stalled')) : null;
 };
 
-const byVotes = ({ name, counts, mayCount }: After, { marginWith }: Outlook): PartAnswer => {
+const byVotes = (
+  { name, counts, mayCount }: After,
+  { marginWith }: Outlook,
+  failsOver: boolean,
+): PartAnswer => {
   const margin = marginWith(counts);
-  if (margin >= 0) return { ...yes(message('stop.keeps-working', { name, margin })), margin };
+  if (margin >= 0)
+    return {
+      ...yes(message(failsOver ? 'stop.keeps-working' : 'stop.keeps-primary', { name, margin })),
+      margin,
+    };
   return marginWith(mayCount) >= 0
     ? unknown(message('stop.too-few-known', { name }))
     : { ...no(message('stop.too-few', { name, missing: -margin })), margin };
@@ -52,9 +60,10 @@ const answerOf = (after: After, group: Group, status: ClusterStatus): PartAnswer
   const trouble = byState(status, outlook);
   if (trouble !== null || outlook === null) return trouble ?? byNodes(after);
   const primary = status.leader?.node ?? '';
-  if (status.quorum !== null && !QUORUM[status.quorum.rule].failsOver && after.stops(primary))
+  const { failsOver } = QUORUM[status.quorum?.rule ?? 'majority'];
+  if (!failsOver && after.stops(primary))
     return no(message('stop.no-failover', { name: after.name, node: primary }));
-  const votes = status.quorum === null ? byNodes(after) : byVotes(after, outlook);
+  const votes = status.quorum === null ? byNodes(after) : byVotes(after, outlook, failsOver);
   const replicas = byReplicas(after, group, outlook);
   if (replicas === null) return votes;
   const order = worstFirst(votes, replicas) || (votes.margin ?? Infinity) - (replicas.margin ?? Infinity);

@@ -30,8 +30,8 @@ export interface SessionKind {
     readonly isRejection?: boolean;
   };
   readonly onTimeout?: () => void;
-  /** How long to await a request after its timeout. Absent: as usual. */
-  readonly waitOf?: (socket: Socket) => Wait;
+  /** How long to await a request after its timeout. Undefined: as usual. */
+  readonly waitOf?: (socket: Socket) => Wait | undefined;
 }
 
 const toJson = (value: object): Uint8Array =>

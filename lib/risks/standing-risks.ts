@@ -5,7 +5,7 @@ import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
-import { MEMBER_RISKS, RISK_METRIC, VERSION_METRIC } from '#lib/model/risks/standing.ts';
+import { MEMBER_RISKS, RISK_ALERTS, RISK_METRIC, VERSION_METRIC } from '#lib/model/risks/standing.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -104,6 +104,7 @@ const clocks = ({ cluster, skewed }: Known): Found[] => {
 const reported = ({ risks }: Known): Found[] =>
   MEMBER_RISKS.map((kind) => ({
     kind,
+    ...((kind === 'inactive-slot' || kind === 'failing-archive') && { alert: RISK_ALERTS[kind] }),
     nodes: risks.flatMap(({ risk, node = '' }) => (risk === kind ? node : [])).sort(),
   })).filter(({ nodes }) => nodes.length > 0);
 

@@ -279,6 +279,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         ...(member.words && { words: member.words.map(visible) }),
         term: member.term,
         leader: member.leader,
+        ...(member.source !== undefined && { source: member.source }),
         agrees: member.agrees,
         commitIndex: seen?.commitIndex ?? null,
         appliedIndex: seen?.appliedIndex ?? null,

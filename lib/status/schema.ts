@@ -278,6 +278,8 @@ export const ClusterSchema = ClusterRowSchema.extend({
       words: z.array(z.string()).optional(),
       term: TermSchema.nullable(),
       leader: z.string().nullable(),
+      /** The other replica through which it follows the leader. Absent: it follows directly. */
+      source: z.string().optional(),
       agrees: z.boolean().nullable(),
       commitIndex: integer64.nullable(),
       appliedIndex: integer64.nullable(),

@@ -15,6 +15,7 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 
+import { servePrimary } from './postgresql/testdata/scripted-primary.ts';
 import { SYSTEMS } from './registry.ts';
 import { serveSerf } from './serf/testdata/agent.ts';
 import { probeOnce } from './service/probe-once.ts';
@@ -31,6 +32,7 @@ const COM_QUIT = Buffer.from([1, 0, 0, 0, 1]);
 const AGENT = { agent: { name: 'a' }, Members: [] };
 const ACCEPTING = {
   ...SERVERS,
+  postgresql: servePrimary,
   redis: () => listen((socket) => socket.once('data', () => socket.end('+OK\r\n+OK\r\n'))),
   serf: () => serveSerf((command) => (['handshake', 'auth'].includes(command) ? [] : [AGENT])),
 };

@@ -12,6 +12,7 @@ import { FINDING_RULES } from './finding-rules.ts';
 import { LIMIT_RULES } from './limit-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import { PROBE_RULES } from './probe-rules.ts';
+import { RISK_RULES } from './risk-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 import { SERVICE_RULES } from './service-rules.ts';
 import { SITE_RULES } from './site-rules.ts';
@@ -208,6 +209,7 @@ const FOR_ALL: readonly BuiltinRule[] = [
   ...FINDING_RULES,
   ...CERTIFICATE_RULES,
   ...LIMIT_RULES,
+  ...RISK_RULES,
   ...PROBE_RULES,
   ...[...OWN_RULES, ...SERVICE_RULES, ...SITE_RULES].map((rule) => ({
     ...rule,

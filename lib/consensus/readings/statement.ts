@@ -51,6 +51,8 @@ export interface Statement {
   readonly lastError?: string | null;
   readonly term: Term | null;
   readonly leader: string | null;
+  /** The other replica through which it follows that leader. */
+  readonly source?: NodeId;
   readonly commitIndex: string | null;
   readonly appliedIndex: string | null;
   /** The oldest entry that the member still has in its log; null: not reported. */

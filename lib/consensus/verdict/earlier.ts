@@ -1,9 +1,12 @@
 import type { StoredFinding } from '#lib/model/clusters/finding.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Facts } from '../findings/facts.ts';
 import { KINDS } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
+import { isDirect } from '../findings/stored.ts';
 import { sinceOf } from './planning.ts';
 import { effectOfKind, rank } from './ranking.ts';
 
@@ -40,6 +43,22 @@ const workedAt = (impact: Finding, facts: Facts): Ms => {
   return (view.stalled ? view.commit?.advancedAt : undefined) ?? foundAt - FOUND_MS;
 };
 
+/** Where nothing fails over, only the primary explains that there is none. A replica's own fault would outrank it. */
+const withPrimaryFirst = (
+  findings: readonly Finding[],
+  { view, nodes, known }: Facts,
+): readonly Finding[] => {
+  if (view === null || view.leader.state === 'one' || QUORUM[view.writes.quorum.rule].failsOver)
+    return findings;
+  const isPrimary = (node: NodeId): boolean => known?.(node).role === 'leader';
+  if (!nodes.some(({ node }) => isPrimary(node))) return findings;
+  return findings.map((finding) =>
+    isDirect(finding) && finding.subjects?.some(isPrimary) === false
+      ? { ...finding, isEarlier: true }
+      : finding,
+  );
+};
+
 /**
  * Marks the faults through which the cluster kept working, since they don't explain what has happened later. A fault of the
  * leader or of half of the members may take its time to do harm, so it stays a cause.
@@ -48,10 +67,10 @@ export const withEarlier = (findings: readonly Finding[], facts: Facts): readonl
   const [impact] = rank(findings).impacts;
   const kind = impact && KINDS[impact.kind];
   if (impact === undefined || kind?.role !== 'impact' || kind.needsNewCause?.(impact) !== true)
-    return findings;
+    return withPrimaryFirst(findings, facts);
   const needed = [facts.view?.leader.node, ...(impact.subjects ?? [])];
   const until = workedAt(impact, facts) - UNDER_WAY_MS;
-  return findings.map((finding) => {
+  return withPrimaryFirst(findings, facts).map((finding) => {
     const { role, effect } = KINDS[finding.kind];
     const { subjects = [] } = finding;
     const isOfFew = subjects.length > 0 && 2 * subjects.length < facts.nodes.length;

@@ -240,6 +240,7 @@ const memberStatus = (
   nativeRole: stated?.nativeRole ?? (isJoining ? JOINING : null),
   term: stated?.term ?? null,
   leader: stated?.leader ?? null,
+  ...(stated?.source !== undefined && { source: stated.source }),
   agrees: stated === undefined || found.state !== 'one' ? null : agreesOn(stated, found, rule),
 });
 

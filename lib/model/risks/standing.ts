@@ -6,5 +6,11 @@ export const MEMBER_RISKS = ['no-persistence', 'single-copy', 'failing-archive',
 export type MemberRisk = (typeof MEMBER_RISKS)[number];
 export const isMemberRisk = (name: string): name is MemberRisk => MEMBER_RISKS.some((each) => each === name);
 
+/** The risks that keep filling a disk also have a warning, since Quorate may have no source for that disk. */
+export const RISK_ALERTS = {
+  'inactive-slot': 'ReplicationSlotInactive',
+  'failing-archive': 'WalArchiveFailing',
+} as const;
+
 export const RISK_METRIC = 'quorate_member_risk';
 export const VERSION_METRIC = 'quorate_member_version';

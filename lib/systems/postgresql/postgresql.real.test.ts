@@ -26,16 +26,13 @@ void test(
     const primary = await startPrimary(t);
     const relay = await startStandby(t, primary);
     const leaf = await startStandby(t, relay);
-    const { until, okToStop, numbers } = watch(t, [leaf]);
+    const { until, okToStop } = watch(t, [leaf]);
     const { leader, members } = await until('all three count', isHealthyWith(2));
     assert.equal(leader?.node, addressOf(primary));
     assert.deepEqual(members.map(({ node }) => node).sort(), [primary, relay, leaf].map(addressOf).sort());
     assert.deepEqual(
-      numbers()
-        ?.peers.filter(({ up }) => up)
-        .map(({ from, to }) => `${from} ${to}`)
-        .sort(),
-      [`${addressOf(relay)} ${addressOf(primary)}`, `${addressOf(leaf)} ${addressOf(relay)}`].sort(),
+      members.flatMap(({ node, source }) => (source === undefined ? [] : [[node, source]])),
+      [[addressOf(leaf), addressOf(relay)]],
     );
     const refused = await okToStop(addressOf(primary));
     assert.deepEqual([refused.answer, refused.clusters[0]?.reason.code], ['no', 'stop.no-failover']);

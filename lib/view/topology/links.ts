@@ -20,11 +20,12 @@ const pairOf = ({ from, to }: Pick<Link, 'from' | 'to'>): string => [from, to].s
 const leaderLinks = ({ members, leader }: Wiring): Link[] => {
   const leaders = new Set(members.filter(({ role }) => role === 'leader').map(({ node }) => node));
   const agreed = leader?.state === 'one' ? leader.node : null;
-  return members.flatMap(({ node: to, role, leader: named, agrees, isLagging }): Link[] => {
+  return members.flatMap(({ node: to, role, leader: named, source, agrees, isLagging }): Link[] => {
     if (leaders.has(to) || to === agreed) return [];
     if (role === 'sentinel')
       return named === null ? [] : [{ kind: 'watches', from: to, to: named, isDirected: false }];
-    const from = agrees === true ? agreed : named !== agreed && leaders.has(named ?? '') ? named : null;
+    const from =
+      agrees === true ? (source ?? agreed) : named !== agreed && leaders.has(named ?? '') ? named : null;
     if (from !== null)
       return [{ kind: isLagging === true ? 'lagging' : 'follows', from, to, isDirected: true }];
     return agreed === null ? [] : [{ kind: 'unconfirmed', from: agreed, to, isDirected: false }];

@@ -3,7 +3,7 @@ import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 export type Member = Pick<
   ClusterDto['members'][number],
-  'node' | 'membership' | 'role' | 'state' | 'leader' | 'agrees' | 'isLagging'
+  'node' | 'membership' | 'role' | 'state' | 'leader' | 'source' | 'agrees' | 'isLagging'
 >;
 
 /** What the picture needs to know of a cluster. */

@@ -2,6 +2,24 @@ groups:
   - name: quorate
     interval: 5s
     rules:
+      - alert: ReplicationSlotInactive
+        expr: max by (cluster, node) (quorate_member_risk{risk="inactive-slot"}) == 1
+        for: 1m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: An inactive replication slot is filling the disk of {{ $labels.node }}.
+          description: It holds more WAL than `max_wal_size`, and nothing limits that. Start its consumer, or drop the slot.
+      - alert: WalArchiveFailing
+        expr: max by (cluster, node) (quorate_member_risk{risk="failing-archive"}) == 1
+        for: 10m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} fails to archive its WAL."
+          description: The WAL stays on its disk, and backups lack it. The log of PostgreSQL has the error.
       - alert: NodeDown
         expr: quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)
         labels:
@@ -249,7 +267,7 @@ groups:
           summary: "{{ $labels.cluster }} has an alarm that hasn’t ended."
           description: The manual of its system explains the alarm.
       - alert: ClusterDegraded
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|foreign|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"stopped-on-purpose|contradicted|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|foreign|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
         for: 1m
         keep_firing_for: 15s
         labels:

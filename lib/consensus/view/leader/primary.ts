@@ -37,6 +37,11 @@ const leadingPeerOf = (
   return firstOf(statements.filter(mayLead), last?.node);
 };
 
+const sourceOf = ({ role, leader }: Statement, all: readonly Statement[]): Pick<Statement, 'source'> => {
+  const source = all.find((each) => each.node === leader && each.role !== 'leader');
+  return role === 'leader' || source === undefined ? {} : { source: source.node };
+};
+
 /**
  * Completes statements of servers that are set up as a primary or as a replica. Replicas follow the primary, also through other
  * replicas. A second primary names itself only if both were seen to take writes at the same time.
@@ -58,6 +63,7 @@ export const followPrimary = (
   if (first === undefined) return statements;
   return statements.map((each) => ({
     ...each,
+    ...sourceOf(each, statements),
     term: each.term ?? first.term,
     leader: current.includes(each) && takesWrites(each) ? each.node : first.node,
   }));

@@ -40,7 +40,7 @@ const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): Me
   const worst = OBSTACLE_OF_STATE.find(([is]) =>
     states.some(({ state }) => state?.is === is && !state.votes),
   )?.[1];
-  const onlyLacksVote = ({ state }: StateSeen): boolean => state?.serves === true && state.advances;
+  const serves = ({ state }: StateSeen): boolean => state?.serves === true;
   // While a leader is missing, nobody has anything to replicate.
   const isFed =
     view.leader.state !== 'none' || !view.hasQuorum || QUORUM[view.writes.quorum.rule].hasLeader !== 'always';
@@ -49,7 +49,7 @@ const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): Me
     !isSetAside(view, node);
   return (
     OBSTACLES.find((each) => each === known(node).obstacle) ??
-    (worst === 'stuck' && states.every(onlyLacksVote) ? 'passive' : worst) ??
+    (worst === 'stuck' && states.every(serves) ? 'passive' : worst) ??
     (fallsBehind ? 'behind' : undefined)
   );
 };

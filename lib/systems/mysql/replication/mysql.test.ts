@@ -119,3 +119,14 @@ test('semi-synchronous replication limits the margin only if it doesn’t fall b
     )?.quorum?.margin.optimistic;
   assert.deepEqual([marginWith('10000'), marginWith('4294967295')], [1, 0]);
 });
+
+test('a source that is down is the cause, not the older fault of its replica, which still serves', () => {
+  const failed = { Replica_SQL_Running: 'No', Last_SQL_Errno: '1062', Last_SQL_Error: 'Duplicate entry' };
+  const moments = run((member) => (member === 'n1' ? {} : { readOnly: true, channels: [from(1, failed)] }), {
+    n1: 10_000,
+  });
+  const before = lastOf(between(moments, 0, 9000));
+  assert.equal(before?.why?.code, 'state.mysql.applier-failed');
+  assert.ok(before.findings?.every(({ kind }) => kind !== 'stuck'));
+  assert.deepEqual([lastOf(moments)?.level, lastOf(moments)?.why?.code], ['lost', 'why.down']);
+});

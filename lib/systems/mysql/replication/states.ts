@@ -88,7 +88,7 @@ export const statesBeside: NonNullable<Adapter['statesBeside']> = ({ own, isWrit
   return [
     // The numbers would change with each write.
     ...errant.map((entry) => ({
-      words: asWords(`errant GTIDs: ${entry.replace(/ \d+$/, '')}`),
+      words: asWords(`own GTIDs: ${entry.replace(/ \d+$/, '')}`),
       state: ERRANT,
     })),
     ...(isWritable === true ? [{ words: 'read_only: OFF', state: WRITABLE }] : []),

@@ -23,7 +23,7 @@ const createProber = (target: WireTarget<'status'>, options: ProberOptions): Pro
       },
       describe,
       // A backend that hangs outlasts its client, and keeps its slot.
-      waitOf: ({ bytesRead }) => (bytesRead === 0 ? 'heartbeat' : 'uncancellable'),
+      waitOf: ({ bytesRead }) => (bytesRead === 0 ? undefined : 'uncancellable'),
     },
     options,
   );

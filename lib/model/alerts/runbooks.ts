@@ -67,4 +67,6 @@ export const RUNBOOKS = [
   'LimitNearlyReached',
   'LimitApproaching',
   'LimitImminent',
+  'ReplicationSlotInactive',
+  'WalArchiveFailing',
 ] as const;

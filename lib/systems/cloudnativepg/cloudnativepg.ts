@@ -6,7 +6,8 @@ import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { LimitSeen } from '#lib/model/risks/limit.ts';
 import { hostOf } from '#lib/model/targets/host-port.ts';
 
-import { CHARTS } from '../postgresql/charts.ts';
+import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
+import { SLOTS } from '../postgresql/charts.ts';
 import { standbyRules, statesBeside } from '../postgresql/standby.ts';
 import type { StandbyField } from '../postgresql/standby.ts';
 import { DEFAULT_PORT, timelineOf } from '../postgresql/status.ts';
@@ -157,7 +158,7 @@ export const cloudnativepg: System = {
   name: 'CloudNativePG',
   tried: null,
   settings: ['postgresql'],
-  charts: CHARTS,
+  charts: [LOG_BYTES, LAG_BYTES, SLOTS],
   protocol: 'primary-backup',
   endpoints: {
     // Each response takes eight queries.

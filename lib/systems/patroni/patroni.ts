@@ -1,7 +1,7 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
 
-import { CHARTS } from '../postgresql/charts.ts';
+import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import {
@@ -215,7 +215,7 @@ export const patroni: System = {
   tried: 'Patroni 3.0, 4.1',
   settings: ['postgresql'],
   form: { servesMetrics: true, needsStore: true },
-  charts: CHARTS,
+  charts: [LOG_BYTES, LAG_BYTES],
   rules,
   protocol: 'lease',
   endpoints: {

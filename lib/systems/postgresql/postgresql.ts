@@ -1,12 +1,13 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings, text } from '#lib/consensus/readings/statement.ts';
 
+import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import { neighborRules } from '../neighbors.ts';
 import type { System } from '../system.ts';
 import { isStalled, waitingRules } from '../waiting.ts';
 import type { WaitingField } from '../waiting.ts';
 
-import { CHARTS } from './charts.ts';
+import { SLOTS, UNARCHIVED } from './charts.ts';
 import { standbyRules, statesBeside } from './standby.ts';
 import type { StandbyField } from './standby.ts';
 import { STATES } from './states.ts';
@@ -93,7 +94,7 @@ export const postgresql: System = {
     needsUser: true,
     logins: [{ statement: "CREATE ROLE quorate LOGIN PASSWORD 'PASSWORD' IN ROLE pg_monitor;" }],
   },
-  charts: CHARTS,
+  charts: [LOG_BYTES, LAG_BYTES, SLOTS, UNARCHIVED],
   protocol: 'primary-backup',
   // One endpoint is one connection. The client checks take turns on a second one.
   endpoints: {

@@ -2,24 +2,6 @@ groups:
   - name: quorate
     interval: 5s
     rules:
-      - alert: ReplicationSlotInactive
-        expr: max by (cluster, node) (quorate_member_risk{risk="inactive-slot"}) == 1
-        for: 1m
-        keep_firing_for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: An inactive replication slot is filling the disk of {{ $labels.node }}.
-          description: It holds more WAL than `max_wal_size`, and nothing limits that. Start its consumer, or drop the slot.
-      - alert: WalArchiveFailing
-        expr: max by (cluster, node) (quorate_member_risk{risk="failing-archive"}) == 1
-        for: 10m
-        keep_firing_for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.node }} fails to archive its WAL."
-          description: The WAL stays on its disk, and backups lack it. The log of PostgreSQL has the error.
       - alert: NodeDown
         expr: quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)
         labels:
@@ -516,3 +498,21 @@ groups:
         annotations:
           summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} is about to reach a limit."
           description: Alerts ▸ Risks shows its forecast.
+      - alert: ReplicationSlotInactive
+        expr: max by (cluster, node) (quorate_member_risk{risk="inactive-slot"}) == 1
+        for: 1m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: An inactive replication slot is filling the disk of {{ $labels.node }}.
+          description: It holds more WAL than `max_wal_size`, and nothing limits that. Start its consumer, or drop the slot.
+      - alert: WalArchiveFailing
+        expr: max by (cluster, node) (quorate_member_risk{risk="failing-archive"}) == 1
+        for: 10m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} fails to archive its WAL."
+          description: The WAL stays on its disk, and backups lack it. The log of PostgreSQL has the error.

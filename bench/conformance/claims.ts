@@ -54,6 +54,7 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
   'next.peers': ['peer-link'],
   'next.postgresql.not-streaming': ['peer-link'],
   'next.refusal:unconfirmed': ['peer-link', 'stopped', 'frozen'],
+  'next.mysql.asynchronous': ['peer-link', 'stopped', 'frozen'],
   'next.path': ['client-path'],
   'next.connections': ['client-path', 'connections'],
   'next.connection-limit': ['connections'],

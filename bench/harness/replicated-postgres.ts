@@ -1,15 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { once } from 'node:events';
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-
-import { Client } from 'pg';
 
 import { MAX_CONNECTIONS, run, WRITE_MS, WRITER } from '../real/secured-system.ts';
 import type { Secured } from '../real/secured-system.ts';
 import type { Member } from '../real/system.ts';
 
 import { AS_POSTGRES, binFolder } from './patroni.ts';
+import { holdSession, keptWal } from './postgres-load.ts';
 
 const HBA = 'local all all trust\nhostssl all,replication all all scram-sha-256\n';
 
@@ -119,14 +117,7 @@ primary_conninfo = '${primary === undefined || primary === member ? '' : conninf
           more = `archive_mode = on\narchive_command = '/bin/false'`;
           await restart();
         },
-        // A message takes only WAL.
-        grow: (at, bytes) =>
-          psql(
-            at,
-            `SELECT pg_create_physical_replication_slot('reports', true)
-WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'reports');
-SELECT pg_logical_emit_message(true, 'ballast', repeat('x', ${bytes}))`,
-          ),
+        grow: (at, bytes) => psql(at, keptWal(bytes)),
       },
       leads: async (member) => member === primary,
       switchOver: async (from, to, all) => {
@@ -142,20 +133,6 @@ SELECT pg_logical_emit_message(true, 'ballast', repeat('x', ${bytes}))`,
         );
         return { basic_auth: WRITER };
       },
-      // Only connections that have logged in count.
-      holdConnection: async ({ address }, signal) => {
-        const client = new Client({
-          host: address,
-          user: 'postgres',
-          password: 's',
-          ssl: { ca: await readFile(ca) },
-        });
-        try {
-          await client.on('error', () => undefined).connect();
-          await once(client, 'end', { signal });
-        } finally {
-          await client.end();
-        }
-      },
+      holdConnection: holdSession(ca),
     };
   };

@@ -1,12 +1,10 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 
-import { Client } from 'pg';
-
 import { etcdOn, etcdCommand } from '../../harness/etcd-command.ts';
 import { binFolder, NEEDS, PATRONI, prepare, settingsOf } from '../../harness/patroni.ts';
+import { holdSession, keptWal } from '../../harness/postgres-load.ts';
 import { run, WRITE_MS, WRITER } from '../../real/secured-system.ts';
 import type { Secured } from '../../real/secured-system.ts';
 import type { Member } from '../../real/system.ts';
@@ -102,14 +100,8 @@ export const secured: Secured = ({ folder, ca, cert, key }) => {
         archive = { archive_mode: 'on', archive_command: '/bin/false' };
         await restart();
       },
-      // Patroni keeps a slot that its settings ignore. A message takes only WAL.
-      grow: (at, bytes) =>
-        psql(
-          at,
-          `SELECT pg_create_physical_replication_slot('reports', true)
-WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'reports');
-SELECT pg_logical_emit_message(true, 'ballast', repeat('x', ${bytes}))`,
-        ),
+      // Patroni keeps a slot that its settings ignore.
+      grow: (at, bytes) => psql(at, keptWal(bytes)),
     },
     leads: (member) =>
       psql([member], 'SELECT').then(
@@ -124,21 +116,7 @@ SELECT pg_logical_emit_message(true, 'ballast', repeat('x', ${bytes}))`,
       );
       return { basic_auth: WRITER, tls_config: { ca_file: ca } };
     },
-    // Only connections that have logged in count.
-    holdConnection: async ({ address }, signal) => {
-      const client = new Client({
-        host: address,
-        user: 'postgres',
-        password: 's',
-        ssl: { ca: await readFile(ca) },
-      });
-      try {
-        await client.on('error', () => undefined).connect();
-        await once(client, 'end', { signal });
-      } finally {
-        await client.end();
-      }
-    },
+    holdConnection: holdSession(ca),
     // A member registers itself, and its entry expires when it stops.
     membership: { add: async () => undefined, remove: async () => undefined },
     restore: async (all, whileStopped) => {

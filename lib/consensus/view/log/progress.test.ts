@@ -114,3 +114,11 @@ test('after a restore, nobody lags behind the entries that were lost', () => {
   lagAt(1000, '5');
   assert.deepEqual([lagAt(11_000, '6'), lagAt(12_000, '7')], [0, 0]);
 });
+
+test('a member also lags in time if the last commits before a pause came within a second', () => {
+  const progress = createProgress(1000);
+  progress.take([stated('a', 0, { commitIndex: '5' })], 0);
+  progress.take([stated('a', 900, { commitIndex: '9' })], 900);
+  const lagOf = (appliedIndex: string) => progress.lagMs(stated('b', 20_900, { appliedIndex }));
+  assert.deepEqual([lagOf('5'), lagOf('9')], [20_000, 0]);
+});

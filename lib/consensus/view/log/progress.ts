@@ -127,7 +127,9 @@ export const createProgress = (electionTimeoutMs: Ms, isPerTerm = false) => {
     lagMs: ({ appliedIndex, observedAt, term: own }: Statement): Ms | null => {
       if (appliedIndex === null || (isPerTerm && !sameTerm(own, term))) return null;
       const applied = BigInt(appliedIndex);
-      const passed = steps[steps.findLastIndex(({ index }) => index <= applied) + 1];
+      // The last commits before a pause may have come too soon for a step of their own.
+      const last = commit !== null && BigInt(commit.index) > applied ? commit : undefined;
+      const passed = steps[steps.findLastIndex(({ index }) => index <= applied) + 1] ?? last;
       return passed === undefined ? 0 : Math.max(0, Math.round(observedAt - passed.at));
     },
   };

@@ -17,6 +17,7 @@ const SURROUNDINGS: readonly (readonly [keys: readonly string[], file: string])[
     "clusters: [{ name: a, seeds: ['a.example:80'], HERE }]",
   ],
   [['seeds'], 'clusters: [{ name: a, HERE }]'],
+  [['write_check'], "clusters: [{ name: a, system: postgresql, seeds: ['a.example:80'], HERE }]"],
   [['exempt_topics'], "clusters: [{ name: a, system: kafka, seeds: ['a.example:80'], HERE }]"],
   [
     ['sasl_mechanism'],

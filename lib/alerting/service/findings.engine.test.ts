@@ -38,10 +38,12 @@ test('each finding raises the alerts that its record names, and each one that st
   t.after(receiver.stop);
   const route = { receiver: 'all', group_by: ['...'], group_wait: '0s' };
   const receivers = [{ name: 'all', webhook_configs: [{ url: receiver.url }] }];
-  const patient = ['MemberAlarm', 'ReplicasOutOfSync', 'StandbyNotReplicating'].map((alert) => ({
-    alert,
-    for: '1m',
-  }));
+  const patient = ['MemberAlarm', 'ReplicasOutOfSync', 'StandbyNotReplicating', 'ClusterLeftStopped'].map(
+    (alert) => ({
+      alert,
+      for: '1m',
+    }),
+  );
   const config = configOf(JSON.stringify({ notify: { route, receivers }, rule_overrides: patient }));
   const monitor = await start(freshFolder(), config);
   t.after(() => monitor.stop());

@@ -69,4 +69,5 @@ export const RUNBOOKS = [
   'LimitImminent',
   'ReplicationSlotInactive',
   'WalArchiveFailing',
+  'ClusterLeftStopped',
 ] as const;

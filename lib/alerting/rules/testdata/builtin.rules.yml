@@ -249,7 +249,7 @@ groups:
           summary: "{{ $labels.cluster }} has an alarm that hasn’t ended."
           description: The manual of its system explains the alarm.
       - alert: ClusterDegraded
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"stopped-on-purpose|contradicted|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|foreign|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|foreign|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
         for: 1m
         keep_firing_for: 15s
         labels:
@@ -516,3 +516,11 @@ groups:
         annotations:
           summary: "{{ $labels.node }} fails to archive its WAL."
           description: The WAL stays on its disk, and backups lack it. The log of PostgreSQL has the error.
+      - alert: ClusterLeftStopped
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"stopped-on-purpose"})
+        for: 30m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.cluster }} was stopped on purpose, and still takes no writes."
+          description: That has lasted for 30 minutes. If the work on its primary is done, start it again.

@@ -98,14 +98,22 @@ const remedied = (
 export const PLANNED_STOPS = {
   'stopped-on-purpose': impact({
     meaning:
-      'The system has stopped its leader on somebody’s order, as by fencing. Writes fail, but that pages nobody.',
+      'The system has stopped its leader on somebody’s order, as by fencing. Writes fail, but that pages only if it lasts.',
     effect: 'stops-writes',
     find: reported((facts) => {
       const stopped = membersWhere(facts, ({ state }) => state?.isPlanned === true);
       return about(stopped.filter((node) => node === facts.view.leader.node));
     }),
     say: (_facts, { name }) => worded(message('verdict.stopped-on-purpose', { name })),
-    alerts: [CLUSTER_DEGRADED],
+    alerts: [
+      {
+        name: 'ClusterLeftStopped',
+        forMs: 1_800_000,
+        severity: 'critical',
+        summary: '{{ $labels.cluster }} was stopped on purpose, and still takes no writes.',
+        description: 'That has lasted for {for}. If the work on its primary is done, start it again.',
+      },
+    ],
     next: { none: 'The state that stops it has the remedy.' },
   }),
 };

@@ -12,8 +12,10 @@ const message = (timeoutMs: number, value: string): string =>
 /** One parameter of a connection string. The whole string may have a password, so it never leaves the server. */
 const parameter = (name: string, of: string): string =>
   `substring(${of} FROM '(?:^|[ ?&])${name} *= *''?([^ ''&,]+)')`;
-const CONNINFO = `current_setting('primary_conninfo')`;
-const IN_URL = '^postgres[a-z]*://(?:.*@)?';
+/** Without a quoted password, which may contain anything. */
+const CONNINFO = `regexp_replace(current_setting('primary_conninfo'), 'password *= *''[^'']*''', 'password=', 'g')`;
+/** What comes before the host in a URL. The lookahead keeps a login from being taken for host and port. */
+const IN_URL = '^postgres[a-z]*://(?:[^/]*@)?(?![^/]*@)';
 
 /** What changes all the time, for PostgreSQL 12 and later. It reads only shared memory, and needs `pg_monitor`. */
 export const STATUS_QUERY = message(

@@ -1,3 +1,5 @@
+import { ZodError } from 'zod';
+
 import { ExpectedError } from '#lib/model/expected-error.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
 import type { LoginPauseOptions } from '#lib/probes/login-pause.ts';
@@ -14,6 +16,10 @@ const LOGIN_REFUSED = 401;
 export const describe: SessionKind['describe'] = (cause) => {
   const error = messageOf(cause);
   if (cause instanceof StatusRefused) return { outcome: 'ok', error, status: null, isRejection: true };
+  if (cause instanceof ZodError) {
+    const where = cause.issues[0]?.path.join('.') || 'form';
+    return { outcome: 'ok', error: `its status has an unexpected ${where}`, status: null, isRejection: true };
+  }
   if (!(cause instanceof ClientError)) return { outcome: classify(cause), error, status: null };
   if (cause.outcome !== 'denied') return { outcome: 'reset', error, status: null };
   return error.includes('support SSL')

@@ -18,19 +18,21 @@ const packet = (type: string, ...parts: readonly (string | Buffer)[]): Buffer =>
 };
 
 const READY = packet('Z', 'I');
-const VALUE = JSON.stringify(STATUS);
-const RESULT = Buffer.concat([
+const resultOf = (value: string): Buffer => Buffer.concat([
   packet('T', '\0\x01value\0', Buffer.alloc(6), int32(JSON_TYPE), Buffer.alloc(8)),
-  packet('D', '\0\x01', int32(VALUE.length), VALUE),
+  packet('D', '\0\x01', int32(value.length), value),
   packet('C', 'SELECT 1\0'),
   READY,
 ]);
 
 /** Has no TLS, lets anyone in, and answers every query with the status of a lone primary. @returns its port */
-export const servePrimary = (): Promise<number> =>
+export const servePrimary = (): Promise<number> => serveStatus(STATUS);
+
+/** The same with any other value. */
+export const serveStatus = (status: object): Promise<number> =>
   listen((socket) =>
     socket.on('data', (bytes: Buffer) => {
       if (bytes[0] === 0) socket.write(bytes.length === 8 ? 'N' : Buffer.concat([packet('R', int32(0)), READY]));
-      else if (bytes.toString('latin1', 0, 1) === 'Q') socket.write(RESULT);
+      else if (bytes.toString('latin1', 0, 1) === 'Q') socket.write(resultOf(JSON.stringify(status)));
     }),
   );

@@ -18,7 +18,8 @@ export const OPTIONS = {
     type: 'string',
     value: 'HOST:PORT',
     default: '127.0.0.1:9320',
-    about: 'Where to listen. People log in if other machines can reach it.',
+    about:
+      'Where to listen; `:PORT` is every address, with IPv4 and IPv6. People log in if other machines can reach it.',
   },
   data: { type: 'string', value: 'DIR', about: 'The data folder. The server’s default is `./data`.' },
   config: { type: 'string', value: 'FILE', about: 'A `quorate.yml` or `prometheus.yml`.' },

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { BASE_PATH, parseBasePath } from '#lib/model/base-path.ts';
 import { builtCommit, DIST } from '#lib/runtime/installation.ts';
 import { NODE_FLAGS } from '#lib/runtime/node-flags.ts';
+import { ownAddress } from '#lib/runtime/network/own-addresses.ts';
 
 import { become } from './become.js';
 import { fail } from './fail.ts';
@@ -36,7 +37,8 @@ export const listenOf = (options: Options): string => {
   const parts = /^(.*):(\d{1,5})$/.exec(options.listen);
   if (parts?.[1] === undefined || parts[2] === undefined || Number(parts[2]) > 65_535)
     return fail(`--listen: "${options.listen}" isn’t a valid HOST:PORT. Example: 127.0.0.1:9320`);
-  return `${parts[1] || '0.0.0.0'}:${parts[2]}`;
+  // `[::]` accepts IPv4, too, but fails on a machine without IPv6.
+  return `${parts[1] || (ownAddress('IPv6') === null ? '0.0.0.0' : '[::]')}:${parts[2]}`;
 };
 
 /** The options that stand for keys of the configuration. @throws Error if one is invalid */

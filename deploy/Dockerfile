@@ -24,4 +24,4 @@ EXPOSE 9320
 ENV QUORATE_HEALTH_SOCKET=/dev/shm/quorate-health.sock
 HEALTHCHECK --start-period=2m CMD ["node", "-e", "http.get({ socketPath: process.env.QUORATE_HEALTH_SOCKET, path: '/-/healthy' }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"]
 ENTRYPOINT ["quorate"]
-CMD ["serve", "--listen=0.0.0.0:9320", "--data=/var/lib/quorate/data"]
+CMD ["serve", "--listen=:9320", "--data=/var/lib/quorate/data"]

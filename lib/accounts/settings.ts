@@ -1,9 +1,8 @@
-import { networkInterfaces } from 'node:os';
-
 import type { CommonConfig } from '#lib/config/common.ts';
 import { isLoopbackListen } from '#lib/config/listen.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import { ownOrigin } from '#lib/runtime/flags.ts';
+import { ownAddress } from '#lib/runtime/network/own-addresses.ts';
 
 import type { Accounts, AccountSettings } from './accounts.ts';
 import type { AuthConfig } from './config/keys.ts';
@@ -62,10 +61,8 @@ export const proxyWarning = (
 export const reachable = (listen: string): string => {
   const { hostname, port } = new URL(`http://${listen}`);
   if (hostname !== '0.0.0.0' && hostname !== '[::]') return ownOrigin(listen);
-  const found = Object.values(networkInterfaces())
-    .flatMap((addresses) => addresses ?? [])
-    .find(({ family, internal }) => family === 'IPv4' && !internal);
-  return ownOrigin(`${found?.address ?? '127.0.0.1'}:${port || 80}`);
+  const v6 = hostname === '[::]' ? ownAddress('IPv6') : null;
+  return ownOrigin(`${ownAddress('IPv4') ?? (v6 === null ? '127.0.0.1' : `[${v6}]`)}:${port || 80}`);
 };
 
 /**

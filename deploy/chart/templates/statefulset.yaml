@@ -40,7 +40,8 @@ spec:
       {{ $key }}: {{ toJson $value }}
       {{- end }}
       {{- end }}
-      {{- if and $areSeveral (not .Values.affinity) }}
+      {{- /* Also for a single pod, so that adding a replica doesn't restart it. */}}
+      {{- if not .Values.affinity }}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -54,7 +55,7 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args:
             - serve
-            - --listen=0.0.0.0:9320
+            - --listen=:9320
             # Root owns the volume itself, so Quorate couldn't make that private.
             - --data=/var/lib/quorate/data
             - --config=/etc/quorate/config/quorate.yml

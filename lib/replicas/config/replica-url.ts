@@ -15,7 +15,12 @@ export const replicaUrl = z
  * @throws Error if the environment has an invalid one
  */
 export const ownReplicaUrl = (configured: string | undefined, listen: string): string => {
-  const url = process.env.QUORATE_REPLICA_URL || (configured ?? reachable(listen));
+  // Kubernetes puts a pod's address into the variable, and can't add the brackets that IPv6 needs.
+  const given = process.env.QUORATE_REPLICA_URL?.replace(
+    /(?<=\/\/)[\da-f]*:[\da-f:]*:[\da-f]*(?=:\d+$)/,
+    '[$&]',
+  );
+  const url = given || (configured ?? reachable(listen));
   if (!replicaUrl.safeParse(url).success) throw new Error(`QUORATE_REPLICA_URL ${INVALID}`);
   return new URL(url).origin;
 };

@@ -9,6 +9,8 @@ import { address } from '#lib/view/api.ts';
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
 import type { EventDto } from '#lib/events/api/schema.ts';
 import { isRunbookUrl } from '#lib/model/alerts/rule-annotations.ts';
+import { runbookPath } from '#lib/model/alerts/runbooks.ts';
+import { withBasePath } from '#lib/model/base-path.ts';
 
 import { AcknowledgeButton } from './acknowledge.tsx';
 import { RuleLink } from './rule-link.tsx';
@@ -80,11 +82,16 @@ const Pairs = ({ title, pairs }: { title: string; pairs: Readonly<Record<string,
   );
 };
 
-/** A link to the instructions for an alert, which its rule names in the usual annotation. */
-export const Runbook = ({ annotations }: Pick<AlertDto, 'annotations'>) => {
+/** A link to the instructions for an alert: those that its rule names in the usual annotation, or else our own. */
+export const Runbook = ({
+  annotations,
+  name,
+}: Pick<AlertDto, 'annotations'> & { readonly name?: string | undefined }) => {
   const t = useTranslations();
-  const url = annotations.runbook_url ?? '';
-  return isRunbookUrl(url) ? (
+  const { runbook_url: named = '' } = annotations;
+  const own = runbookPath(name);
+  const url = isRunbookUrl(named) ? named : own && withBasePath(own);
+  return url !== null ? (
     <a href={url} target="_blank" rel="noreferrer" className="btn">
       {t('alerts.runbook')}
     </a>
@@ -151,7 +158,7 @@ export const AlertDetail = ({ alert, levels }: { alert: AlertDto; levels: readon
       <div className="flex flex-wrap gap-2">
         <AcknowledgeButton alerts={levels} />
         {alert.state !== 'suppressed' && <SilenceButton alerts={[alert]} label="silences.silence" />}
-        <Runbook annotations={alert.annotations} />
+        <Runbook annotations={alert.annotations} name={alert.labels.alertname} />
         <RuleLink alert={alert} className="btn">
           {t('alerts.open-rule', { rule: alert.rule })}
         </RuleLink>

@@ -35,7 +35,7 @@ const AlertList = ({ alerts }: { alerts: readonly (AlertDto & { where: string })
           </span>
           {alert.annotations.summary !== undefined && <span>{alert.annotations.summary}</span>}
           <span>
-            <Runbook annotations={alert.annotations} />
+            <Runbook annotations={alert.annotations} name={alert.labels.alertname} />
           </span>
           <span className="text-12 text-ink-3">
             {write(alert.explain)}{' '}

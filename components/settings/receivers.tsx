@@ -179,6 +179,9 @@ export const Receivers = ({ forms }: { forms: readonly ReceiverFormDto[] }) => {
         )}
       </div>
       <p className="lede mt-1 mb-5">{t('ui.receivers-lede')}</p>
+      {data?.hasLinks === false && (
+        <p className="-mt-3 mb-5 text-suspect-ink">{t('ui.receivers-no-links')}</p>
+      )}
       <Failure message={error?.message} className="mb-4" />
       {data === undefined && error === undefined && <div className="skeleton h-24" />}
       {receivers.length > 0 && (

@@ -1,3 +1,4 @@
+import { linkTo } from '#lib/alerting/link.ts';
 import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
@@ -24,12 +25,15 @@ export interface WebhookPayload {
   readonly groupLabels: Labels;
   readonly commonLabels: Labels;
   readonly commonAnnotations: Labels;
+  /** Empty, like each `generatorURL` of our own, if Quorate doesn't know the address that people open. */
   readonly externalURL: string;
   readonly version: '4';
   readonly groupKey: string;
   readonly truncatedAlerts: number;
   /** Not in Alertmanager's payload: a page where its reader can acknowledge or silence the firing alerts. */
   readonly acknowledgeURL?: string;
+  /** The last part of that link. It takes its place if there is no `externalURL`. */
+  readonly acknowledgeToken?: string;
 }
 
 const NEVER = '0001-01-01T00:00:00Z';
@@ -115,7 +119,7 @@ export const webhookPayload = (
     groupLabels: notification.group.labels,
     commonLabels: common(alerts.map((alert) => alert.labels)),
     commonAnnotations: common(alerts.map((alert) => alert.annotations)),
-    externalURL: externalUrl,
+    externalURL: linkTo(externalUrl),
     version: '4',
     groupKey: notification.group.key,
     truncatedAlerts: sorted.length - alerts.length,

@@ -23,7 +23,8 @@ export const alertmanager = defineReceiverType({
     },
   ],
   config: { key: 'alertmanager_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: ({ url }, { alerts, acknowledgeURL }) => {
+  request: ({ url }, { alerts, acknowledgeURL, acknowledgeToken }) => {
+    const isTest = (acknowledgeURL ?? acknowledgeToken) === undefined;
     const bodyAt = (at: Ms): object =>
       alerts.map(({ status, labels, annotations, startsAt, endsAt, generatorURL }) => ({
         labels,
@@ -33,7 +34,7 @@ export const alertmanager = defineReceiverType({
           ? { annotations, endsAt }
           : {
               annotations: { ...annotations, acknowledge_url: acknowledgeURL },
-              endsAt: new Date(at + (acknowledgeURL === undefined ? TEST_MS : VALID_MS)).toISOString(),
+              endsAt: new Date(at + (isTest ? TEST_MS : VALID_MS)).toISOString(),
             }),
       }));
     return {

@@ -13,7 +13,7 @@ const byStatus = (heading: (text: string) => string, list: string): string =>
  */
 const SHARED = {
   __alertmanager: 'Quorate',
-  __alertmanagerURL: '{{ .ExternalURL }}/alerts',
+  __alertmanagerURL: '{{ with .ExternalURL }}{{ . }}/alerts{{ end }}',
   __description: '',
   __subject: [
     '{{ $others := .CommonLabels.Remove .GroupLabels.Names }}',

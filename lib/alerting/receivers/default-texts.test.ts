@@ -122,6 +122,26 @@ const messages = fc
     truncatedAlerts: count === 500 ? 3 : 0,
   }));
 
+test('without an address of Quorate, no receiver gets a link, nor what is left of one', () => {
+  const message = {
+    ...firing,
+    alerts: firing.alerts.map((alert) => ({ ...alert, generatorURL: '' })),
+    externalURL: '',
+    acknowledgeToken: 'a.b.c',
+  };
+  for (const { kind } of RECEIVER_TYPES) {
+    const request = JSON.stringify(requestOf(kind, message));
+    assert.match(request, /kv-1 is down/, kind);
+    assert.doesNotMatch(
+      request,
+      /\/alerts|\/respond|\]\(\)|<\||href=|OpenUrl|"(?:url|source|click)":""/,
+      kind,
+    );
+  }
+  assert.deepEqual(textsIn(requestOf('webpush', message), 'token'), ['a.b.c']);
+  assert.deepEqual(textsIn(requestOf('alertmanager', message), 'endsAt')[0], '1970-01-02T00:00:00.000Z');
+});
+
 test('no message is longer than its service accepts, however many alerts there are and whatever they say', () => {
   fc.assert(
     fc.property(messages, (message) => {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line, withPath } from './receiver-type.ts';
-import { alertLines, titleOf } from './text.ts';
+import { alertLines, alertsLink, titleOf } from './text.ts';
 
 const MAX_TEXT = 4000;
 /** From 8 on, phones make a sound. */
@@ -24,18 +24,21 @@ export const gotify = defineReceiverType({
     },
   ],
   config: { key: 'gotify_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message) => ({
-    url: withPath(settings.url, '/message'),
-    authorization: `Bearer ${settings.token}`,
-    body: {
-      title: titleOf(message),
-      // Two spaces at the end of a line break it.
-      message: alertLines(message, MAX_TEXT, MARKDOWN).join('  \n'),
-      priority: message.status === 'firing' ? HIGH : DEFAULT,
-      extras: {
-        'client::display': { contentType: 'text/markdown' },
-        'client::notification': { click: { url: `${message.externalURL}/alerts` } },
+  request: (settings, message) => {
+    const url = alertsLink(message);
+    return {
+      url: withPath(settings.url, '/message'),
+      authorization: `Bearer ${settings.token}`,
+      body: {
+        title: titleOf(message),
+        // Two spaces at the end of a line break it.
+        message: alertLines(message, MAX_TEXT, MARKDOWN).join('  \n'),
+        priority: message.status === 'firing' ? HIGH : DEFAULT,
+        extras: {
+          'client::display': { contentType: 'text/markdown' },
+          'client::notification': { click: url === undefined ? undefined : { url } },
+        },
       },
-    },
-  }),
+    };
+  },
 });

@@ -4,7 +4,7 @@ import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template, unlessEmpty } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
+import { alertLines, alertsLink, shorten, titleOf } from './text.ts';
 
 /** A post may have 16,383 characters, with the title and the bullets. */
 const MAX_TEXT = 15_000;
@@ -64,7 +64,8 @@ export const mattermost = defineReceiverType({
     withoutEffect: [],
   },
   request: (settings, message, write) => {
-    const title = MARKDOWN.link(titleOf(message), `${message.externalURL}/alerts`);
+    const url = alertsLink(message);
+    const title = url === undefined ? MARKDOWN.text(titleOf(message)) : MARKDOWN.link(titleOf(message), url);
     const own = attachment.parse(settings);
     const attachments = [...(Object.values(own).some(Boolean) ? [own] : []), ...settings.attachments];
     const text = write(settings.text);

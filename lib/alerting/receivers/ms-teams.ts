@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, alertsLink, shorten, titleOf } from './text.ts';
 
 /** Teams rejects messages above 28 KB. A character takes up to 3 bytes, and the card itself some 500. */
 const MAX_TEXT = 8000;
@@ -45,11 +45,9 @@ export const msTeams = defineReceiverType({
         { type: 'TextBlock', text: shorten(text, MAX_TEXT), wrap: true },
       ],
       actions: [
-        ...(message.acknowledgeURL === undefined
-          ? []
-          : [{ type: 'Action.OpenUrl', title: ACKNOWLEDGE, url: message.acknowledgeURL }]),
-        { type: 'Action.OpenUrl', title: 'Open Quorate', url: `${message.externalURL}/alerts` },
-      ],
+        { type: 'Action.OpenUrl', title: ACKNOWLEDGE, url: message.acknowledgeURL },
+        { type: 'Action.OpenUrl', title: 'Open Quorate', url: alertsLink(message) },
+      ].filter(({ url }) => url !== undefined),
       msteams: { width: 'Full' },
     };
     return {

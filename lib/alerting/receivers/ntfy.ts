@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, plainLines, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts';
 
 /** ntfy turns a message of more than 4096 bytes into an attachment. */
 const MAX_TEXT = 1300;
@@ -52,7 +52,7 @@ export const ntfy = defineReceiverType({
         message: shorten(write(settings.message) ?? plainLines(message, MAX_TEXT).join('\n'), MAX_TEXT),
         priority: isFiring ? HIGH : DEFAULT,
         tags: [isFiring ? 'rotating_light' : 'white_check_mark'],
-        click: `${message.externalURL}/alerts`,
+        click: alertsLink(message),
         actions:
           message.acknowledgeURL === undefined
             ? undefined

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, headlineOf, shorten } from './text.ts';
+import { ACKNOWLEDGE, alertLines, alertsLink, headlineOf, shorten } from './text.ts';
 import { jsonOrText, mapTexts } from './writer.ts';
 import type { Writer } from './writer.ts';
 
@@ -92,7 +92,7 @@ export const pagerDuty = defineReceiverType({
     const details = detailsOf(settings.details, message, write);
     const client = {
       client: write(settings.client) ?? 'Quorate',
-      client_url: write(settings.client_url) ?? `${message.externalURL}/alerts`,
+      client_url: write(settings.client_url) ?? alertsLink(message),
     };
     if (settings.service_key !== '')
       return {
@@ -124,7 +124,7 @@ export const pagerDuty = defineReceiverType({
         images: unlessEmpty(settings.images.filter(({ src }) => write(src)).map(write.all)),
         payload: {
           summary,
-          source: write(settings.source) || message.externalURL,
+          source: write(settings.source) || message.externalURL || 'Quorate',
           severity: severity ?? 'error',
           class: write(settings.class),
           component: write(settings.component),

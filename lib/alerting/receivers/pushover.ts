@@ -5,7 +5,7 @@ import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
 import { defineReceiverType, httpUrl, lineTemplate, template } from './receiver-type.ts';
-import { ACKNOWLEDGE, plainLines, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts';
 
 const MAX_TITLE = 250;
 const MAX_MESSAGE = 1024;
@@ -77,7 +77,7 @@ export const pushover = defineReceiverType({
         token: write.required('token', settings.token),
         title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
         message: shorten(text ?? plainLines(message, MAX_MESSAGE).join('\n'), MAX_MESSAGE),
-        url: write(settings.url) ?? message.acknowledgeURL ?? `${message.externalURL}/alerts`,
+        url: write(settings.url) ?? message.acknowledgeURL ?? alertsLink(message),
         url_title:
           write(settings.url_title) ?? (message.acknowledgeURL === undefined ? undefined : ACKNOWLEDGE),
         device: write(settings.device),

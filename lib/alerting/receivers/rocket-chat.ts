@@ -12,7 +12,7 @@ import {
   unlessEmpty,
   withPath,
 } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
+import { alertLines, alertsLink, shorten, titleOf } from './text.ts';
 
 const MAX_TITLE = 1024;
 const MAX_TEXT = 4000;
@@ -79,7 +79,7 @@ export const rocketChat = defineReceiverType({
       attachments: [
         {
           title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
-          title_link: write(settings.title_link) ?? `${message.externalURL}/alerts`,
+          title_link: write(settings.title_link) ?? alertsLink(message),
           text: write(settings.text) ?? alertLines(message, MAX_TEXT, MARKDOWN).join('\n'),
           color: write(settings.color) ?? (message.status === 'firing' ? 'red' : 'green'),
           image_url: write(settings.image_url),

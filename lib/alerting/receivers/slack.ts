@@ -6,7 +6,7 @@ import { linkTarget } from './markup.ts';
 import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, line, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
 import type { Rejection, Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts';
+import { ACKNOWLEDGE, alertLines, alertsLink, buttonFor, shorten, titleOf } from './text.ts';
 
 /** Slack's limit for the title of an attachment, and a length that it doesn't fold (Slack API, "Secondary attachments"). */
 const MAX_TITLE = 1024;
@@ -128,7 +128,7 @@ export const slack = defineReceiverType({
       color: write(settings.color) ?? (message.status === 'firing' ? 'danger' : 'good'),
       pretext: write(settings.pretext),
       title,
-      title_link: write(settings.title_link) ?? `${message.externalURL}/alerts`,
+      title_link: write(settings.title_link) ?? alertsLink(message),
       text: write(settings.text) ?? lines.join('\n'),
       fields: unlessEmpty(
         settings.fields.map(({ title: name, value, short = settings.short_fields }) => ({

@@ -1,3 +1,4 @@
+import { linkTo } from '#lib/alerting/link.ts';
 import { RESOLVED_REASON } from '#lib/model/alerts/rule-annotations.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
@@ -125,7 +126,7 @@ const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): stri
   const isSaid = sentence === description;
   const summary = shorten(sentence, Math.max(detail.summary, isSaid ? detail.description : 0));
   const parts = [
-    detail.hasLink ? linked(summary, url) : text(summary),
+    detail.hasLink && url !== '' ? linked(summary, url) : text(summary),
     ...placeOf(labels, annotations).flatMap(([kind, name]) =>
       mentions(summary, name) ? [] : text(`${kind} ${name}`),
     ),
@@ -142,6 +143,10 @@ const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): stri
 
 const urgencyOf = ({ status, labels }: Alert): number =>
   status === 'resolved' ? 0 : labels.severity === 'critical' ? 2 : 1;
+
+/** The link to the page of all alerts; absent if the message has no links. */
+export const alertsLink = ({ externalURL }: WebhookPayload): string | undefined =>
+  linkTo(externalURL, '/alerts') || undefined;
 
 /** The text of the link to the page where alerts can be acknowledged. */
 export const ACKNOWLEDGE = 'Acknowledge or silence';
@@ -179,11 +184,11 @@ const incidentLines = (
  * acknowledged. The first alert has its description and runbook, the others as far as room is left.
  */
 export const alertLines = (message: WebhookPayload, maxCharacters: number, markup: Markup): string[] => {
-  const { alerts, truncatedAlerts, externalURL, acknowledgeURL } = message;
+  const { alerts, truncatedAlerts, acknowledgeURL } = message;
   const summary = incidentLines(message, maxCharacters / 2, markup);
   // Alerts of other programs may have no page of their own.
   const write = (alert: Alert, detail: Detail): string =>
-    lineOf(alert, alert.generatorURL || `${externalURL}/alerts`, markup, detail);
+    lineOf(alert, alert.generatorURL || (alertsLink(message) ?? ''), markup, detail);
   const lastLine = (left: number): string => `… and ${left} more`;
   const response = acknowledgeURL === undefined ? [] : [markup.link(ACKNOWLEDGE, acknowledgeURL)];
   let room =

@@ -49,7 +49,7 @@ export const webPush = defineReceiverType({
   ],
   config: { key: 'webpush_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   request: ({ endpoint, p256dh, auth }, message, _write, _at, dedupKey) => {
-    const { externalURL, status, acknowledgeURL } = message;
+    const { externalURL, status, acknowledgeURL, acknowledgeToken } = message;
     // A message replaces the previous one of its group, at the push service and on the screen.
     const topic = dedupKey;
     return {
@@ -60,7 +60,7 @@ export const webPush = defineReceiverType({
         tag: topic,
         isFiring: status === 'firing',
         receiver: shorten(message.receiver, MAX_NAME),
-        token: acknowledgeURL?.split('/').at(-1),
+        token: acknowledgeToken ?? acknowledgeURL?.split('/').at(-1),
       },
       push: {
         p256dh,

@@ -1,3 +1,4 @@
+import { linkTo } from '#lib/alerting/link.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
@@ -8,7 +9,7 @@ import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events
 import { message } from '#lib/messages/message.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
-import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
+import { runbookPath } from '#lib/model/alerts/runbooks.ts';
 import { LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
 import { SERVICE_ALERT } from '#lib/model/service.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -159,15 +160,9 @@ export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }
   };
 
   const annotationsOf = (alert: Alert): Labels => {
-    const runbook = RUNBOOKS.find((name) => name === alert.labels.alertname);
-    return {
-      ...alert.annotations,
-      ...factsOf(alert),
-      // The login form of a proxy drops the anchor, but not the query.
-      ...(runbook === undefined
-        ? {}
-        : { runbook_url: `${externalUrl()}/runbooks?alert=${runbook}#${runbook}` }),
-    };
+    const runbook = runbookPath(alert.labels.alertname);
+    const url = runbook === null ? '' : linkTo(externalUrl(), runbook);
+    return { ...alert.annotations, ...factsOf(alert), ...(url === '' ? {} : { runbook_url: url }) };
   };
 
   /** The labels of a host's disk name none of the nodes there. */

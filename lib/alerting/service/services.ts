@@ -213,7 +213,11 @@ export interface AlertsService {
 export interface ReceiversService {
   list(): ReceiverView[];
   /** Where alerts end besides those receivers: in routes that send nothing, and at `alerting.alertmanagers`. */
-  coverage(): { readonly silentRoutes: SilentRoute[]; readonly forwardsAlerts: boolean };
+  coverage(): {
+    readonly silentRoutes: SilentRoute[];
+    readonly forwardsAlerts: boolean;
+    readonly hasLinks: boolean;
+  };
   /** The receivers that were in effect at a past time. */
   listAt(at: Ms): Promise<ReceiverView[]>;
   edit(edit: ReceiverEdit): Promise<string>;

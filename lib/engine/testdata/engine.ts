@@ -568,7 +568,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
   },
   receivers: {
     list: async () => [receiver],
-    coverage: async () => ({ silentRoutes: [], forwardsAlerts: false }),
+    coverage: async () => ({ silentRoutes: [], forwardsAlerts: false, hasLinks: true }),
     listAt: async () => [receiver],
     edit: async () => 'x',
     test: async () => tested,
@@ -591,7 +591,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
         deadline: AT,
       },
     ],
-    edit: async () => ({ id: 'x', pingUrl: 'http://127.0.0.1:9320/api/ping/x' }),
+    edit: async () => ({ id: 'x', pingPath: '/api/ping/x' }),
     ping: async () => undefined,
   },
   queries: {

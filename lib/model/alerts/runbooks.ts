@@ -71,3 +71,10 @@ export const RUNBOOKS = [
   'WalArchiveFailing',
   'ClusterLeftStopped',
 ] as const;
+
+/**
+ * The page with the runbook of a built-in alert; null for other alerts. The login form of a proxy drops the anchor, but
+ * not the query.
+ */
+export const runbookPath = (alertName: string | undefined): string | null =>
+  RUNBOOKS.some((name) => name === alertName) ? `/runbooks?alert=${alertName}#${alertName}` : null;

@@ -1,3 +1,4 @@
+import { linkTo } from '#lib/alerting/link.ts';
 import type { AlertingConfig } from '#lib/alerting/config/alerting-keys.ts';
 import { alertmanagersOf } from '#lib/alerting/config/alertmanagers.ts';
 import type { Alertmanager } from '#lib/alerting/config/alertmanagers.ts';
@@ -89,7 +90,7 @@ export const createAlertmanagers = (options: AlertmanagersOptions) => {
         annotations: alert.annotations,
         startsAt: new Date(alert.firedAt ?? now).toISOString(),
         endsAt: new Date(alert.resolvedAt ?? now + VALID_MS).toISOString(),
-        generatorURL: `${externalUrl()}/rules/${encodeURIComponent(alert.ruleId)}`,
+        generatorURL: linkTo(externalUrl(), `/rules/${encodeURIComponent(alert.ruleId)}`),
       },
     ];
   };

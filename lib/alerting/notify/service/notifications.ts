@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { LRUCache } from 'lru-cache';
 
+import { linkTo } from '#lib/alerting/link.ts';
 import type { Named } from '#lib/alerting/alert-titles.ts';
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
@@ -127,7 +128,8 @@ export const routedAlertOf = (alert: Alert, routing: Routing): RoutedAlert => ({
   startsAt: alert.firedAt ?? alert.activeAt,
   endsAt: alert.resolvedAt,
   changedAt: alert.learnedAt ?? alert.resolvedAt ?? alert.firedAt ?? alert.activeAt,
-  generatorUrl: alert.generatorUrl ?? `${routing.externalUrl}/rules/${encodeURIComponent(alert.ruleId)}`,
+  generatorUrl:
+    alert.generatorUrl ?? linkTo(routing.externalUrl, `/rules/${encodeURIComponent(alert.ruleId)}`),
   incident: alert.incident,
   ...(BUILTIN_IDS.has(alert.ruleId) && { isBuiltin: true }),
   ...addressOf(alert.labels, routing),

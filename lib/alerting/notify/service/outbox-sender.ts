@@ -1,3 +1,4 @@
+import { linkTo } from '#lib/alerting/link.ts';
 import type { Duty } from '#lib/alerting/duty.ts';
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
@@ -68,10 +69,12 @@ const withLink = (
   message: WebhookPayload,
   { key, createdAt }: OutboxRow,
   links: ResponseLinks,
-): WebhookPayload =>
-  message.status === 'firing'
-    ? { ...message, acknowledgeURL: `${message.externalURL}/respond/${links.tokenFor(key, createdAt)}` }
-    : message;
+): WebhookPayload => {
+  if (message.status !== 'firing') return message;
+  const acknowledgeToken = links.tokenFor(key, createdAt);
+  const acknowledgeURL = linkTo(message.externalURL, `/respond/${acknowledgeToken}`);
+  return { ...message, ...(acknowledgeURL === '' ? { acknowledgeToken } : { acknowledgeURL }) };
+};
 
 /** What decides when a stored message is sent. */
 interface Content extends Pick<StoredMessage, 'integration'> {

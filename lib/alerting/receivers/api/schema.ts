@@ -59,6 +59,8 @@ export const ReceiversSchema = z.object({
     .optional(),
   /** Whether `alerting.alertmanagers` is configured. Absent for a past time. */
   forwardsAlerts: z.boolean().optional(),
+  /** Whether messages link to Quorate, which needs its address. Absent for a past time. */
+  hasLinks: z.boolean().optional(),
 });
 export type ReceiversDto = z.infer<typeof ReceiversSchema>;
 

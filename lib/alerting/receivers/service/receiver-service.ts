@@ -15,6 +15,7 @@ import { refusal } from '#lib/model/refusal.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
+import { linkTo } from '#lib/alerting/link.ts';
 
 import { storeFileReceivers } from './file-receiver-versions.ts';
 import { fileReceivers, silentRoutes } from './file-receivers.ts';
@@ -114,6 +115,7 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
       coverage: () => ({
         silentRoutes: silentRoutes(config().notify),
         forwardsAlerts: config().alerting.alertmanagers.length > 0,
+        hasLinks: linkTo(options.externalUrl()) !== '',
       }),
       listAt: async (at) => {
         await log.settle(at);

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
+import { linkTo } from '#lib/alerting/link.ts';
 import { webhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
@@ -34,7 +35,7 @@ export const testMessage = (
     startsAt: at,
     endsAt: null,
     changedAt: at,
-    generatorUrl: externalUrl,
+    generatorUrl: linkTo(externalUrl),
   };
   const group = {
     id: key,

@@ -1,3 +1,4 @@
+import { linkTo } from '#lib/alerting/link.ts';
 import type { Named } from '#lib/alerting/alert-titles.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import type { AlertContent, RuleExample } from '#lib/alerting/service/services.ts';
@@ -51,7 +52,7 @@ export const createExpressions = ({ queryable, named, externalLabels, externalUr
   const plain = (evaluate = query): Templates =>
     createTemplates({
       externalLabels: externalLabels(),
-      externalUrl: externalUrl(),
+      externalUrl: linkTo(externalUrl()),
       *query(expr, at) {
         return vectorOf(yield* evaluate(expr, at));
       },

@@ -41,7 +41,7 @@ export const watchdogRoutes = [
     body: WatchdogDraftSchema,
     answer: WatchdogWithUrlSchema,
     status: 201,
-    handle: ({ body }) => createWatchdog(body),
+    handle: ({ body, request }) => createWatchdog(body, request),
   }),
   route('put /api/watchdogs/{watchdog}', {
     summary: 'Edit, pause or resume a watchdog; If-Match carries the version that was read',
@@ -59,7 +59,7 @@ export const watchdogRoutes = [
     summary: 'Replace the ping URL of a watchdog; the previous one stops working',
     body: z.object({}),
     answer: WatchdogWithUrlSchema,
-    handle: ({ params }) => replacePingUrl(params.watchdog),
+    handle: ({ params, request }) => replacePingUrl(params.watchdog, request),
   }),
   ...pingRoutes,
 ];

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
+import { baseUrlOf } from '#lib/accounts/api/accounts.ts';
 import { live } from '#lib/alerting/api/services.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
@@ -64,19 +65,22 @@ const find = async (id: string): Promise<WatchdogView> => {
   return found;
 };
 
-const withNewUrl = async (edit: Omit<WatchdogEdit, 'hasNewUrl' | 'actor'>): Promise<WatchdogWithUrlDto> => {
-  const { id, pingUrl } = await live().watchdogs.edit({ ...edit, hasNewUrl: true, actor: actor() });
-  return { ...watchdogDto(await find(id)), pingUrl: pingUrl ?? '' };
+const withNewUrl = async (
+  edit: Omit<WatchdogEdit, 'hasNewUrl' | 'actor'>,
+  request: Request,
+): Promise<WatchdogWithUrlDto> => {
+  const { id, pingPath } = await live().watchdogs.edit({ ...edit, hasNewUrl: true, actor: actor() });
+  return { ...watchdogDto(await find(id)), pingUrl: baseUrlOf(request) + (pingPath ?? '') };
 };
 
 /** Creates a watchdog with a secret ping URL. */
-export const createWatchdog = (draft: WatchdogDraftDto): Promise<WatchdogWithUrlDto> =>
-  withNewUrl({ id: null, change: 'created', draft: watchdogOf(draft), expected: null });
+export const createWatchdog = (draft: WatchdogDraftDto, request: Request): Promise<WatchdogWithUrlDto> =>
+  withNewUrl({ id: null, change: 'created', draft: watchdogOf(draft), expected: null }, request);
 
 /** Gives a watchdog another ping URL. The previous one stops working. */
-export const replacePingUrl = async (id: string): Promise<WatchdogWithUrlDto> => {
+export const replacePingUrl = async (id: string, request: Request): Promise<WatchdogWithUrlDto> => {
   const { watchdog, version } = await find(id);
-  return withNewUrl({ id, change: 'edited', draft: watchdog, expected: version });
+  return withNewUrl({ id, change: 'edited', draft: watchdog, expected: version }, request);
 };
 
 /** Replaces the settings of a watchdog. It keeps its ping URL. */

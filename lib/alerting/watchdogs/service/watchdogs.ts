@@ -42,7 +42,7 @@ export interface WatchdogEdit {
 export interface WatchdogsService {
   list(): WatchdogView[];
   /** @returns its id, and its ping URL if that is new; only a hash of the URL's secret is kept */
-  edit(edit: WatchdogEdit): Promise<{ readonly id: string; readonly pingUrl: string | null }>;
+  edit(edit: WatchdogEdit): Promise<{ readonly id: string; readonly pingPath: string | null }>;
   /**
    * Records a ping, and resolves when it is stored.
    * @param signal null: only checks the token
@@ -56,7 +56,6 @@ export interface WatchdogsOptions {
   readonly log: StateLog;
   readonly appender: Appender;
   readonly config: () => Pick<AlertsConfig, 'watchdogs'>;
-  readonly externalUrl: () => string;
   readonly versions: VersionedRepository<KeyedWatchdog>;
   /** Whether pings could arrive since the last call. */
   readonly isListening: () => boolean;
@@ -186,7 +185,7 @@ export const createWatchdogs = (options: WatchdogsOptions) => {
         return { change: { watchdogs, events: [event(editEvent(edit, id), edit.actor)] }, result: undefined };
       });
       follow();
-      return { id, pingUrl: edit.hasNewUrl ? `${options.externalUrl()}/api/ping/${token}` : null };
+      return { id, pingPath: edit.hasNewUrl ? `/api/ping/${token}` : null };
     },
     ping: async (token, signal) => {
       const entry = byToken.get(tokenHashOf(token));

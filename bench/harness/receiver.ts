@@ -27,8 +27,8 @@ export interface ReceivedMessage {
   };
 }
 
-/** Starts a webhook receiver on a free loopback port that records every message. */
-export const startReceiver = async () => {
+/** Starts a webhook receiver that records every message. @param host loopback, or an address in the test's own namespace */
+export const startReceiver = async (host = '127.0.0.1') => {
   const received: ReceivedMessage[] = [];
   let isHolding = false;
   const server = createServer((request, response) => {
@@ -43,11 +43,11 @@ export const startReceiver = async () => {
       if (!isHolding) response.writeHead(200).end();
     });
   });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => server.listen(0, host, resolve));
   const address = server.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
   return {
-    url: `http://127.0.0.1:${port}/hook`,
+    url: `http://${host.includes(':') ? `[${host}]` : host}:${port}/hook`,
     received,
     /** While holding, it accepts messages but doesn't respond. */
     hold: (holding: boolean): void => {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 
 import { ETCD, etcdOn, etcdCommand } from '../harness/etcd-command.ts';
-import { apiServerCommand } from '../harness/kubernetes.ts';
+import { apiServerCommand } from '../harness/kubernetes/api-server.ts';
 import { startProgram } from '../harness/program.ts';
 import { eventually } from '../harness/wait.ts';
 import type { Member, RealSystem } from '../real/system.ts';

@@ -35,11 +35,13 @@ export const TEST_FILES: readonly string[] = globSync([
   'e2e/*.spec.ts',
 ]).sort();
 
-type Kind = 'unit' | 'engine' | 'real' | 'browser';
+type Kind = 'unit' | 'engine' | 'real' | 'kubernetes' | 'browser';
 
 const kindOf = (file: string): Kind => {
   if (file.endsWith('.spec.ts')) return 'browser';
-  return (['engine', 'real'] as const).find((kind) => file.endsWith(`.${kind}.test.ts`)) ?? 'unit';
+  return (
+    (['engine', 'real', 'kubernetes'] as const).find((kind) => file.endsWith(`.${kind}.test.ts`)) ?? 'unit'
+  );
 };
 
 /** Runs a command, and records its exit code as a result. */
@@ -117,6 +119,10 @@ const testStages = (files: readonly string[]): Record<'unit' | 'quick' | 'ci' | 
     rest: [
       ...stage('real tests', 'real', (name, own) =>
         step(name, [...ISOLATED_TEST, ...own], { isSlow: true, env: LONGER_PAUSES }),
+      ),
+      // A cluster takes both cores, and so does the build of its images.
+      ...stage('tests on Kubernetes', 'kubernetes', (name, own) =>
+        step(name, [...NODE_TEST, '--test-concurrency=1', ...own], { isSlow: true, env: LONGER_PAUSES }),
       ),
       ...['rest', 'waiting', 'builds'].flatMap((project) => inBrowser(project, true)),
     ].map((each) => ({ ...each, continuesOnFailure: true })),

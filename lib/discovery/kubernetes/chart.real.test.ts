@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import type { V1ClusterRole, V1PodSpec } from '@kubernetes/client-node';
 import { parse } from 'yaml';
 
-import { startApi, TOKEN } from '#bench/harness/kubernetes.ts';
+import { startApi, TOKEN } from '#bench/harness/kubernetes/api-server.ts';
 import { skipWithout } from '#bench/harness/program.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import { ROOT, VERSION } from '#lib/runtime/installation.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import { startApi, TOKEN } from '#bench/harness/kubernetes.ts';
+import { startApi, TOKEN } from '#bench/harness/kubernetes/api-server.ts';
 import { skipWithout } from '#bench/harness/program.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import type { Access } from '#lib/model/targets/access.ts';

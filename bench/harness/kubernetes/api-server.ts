@@ -2,9 +2,9 @@ import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { after } from 'node:test';
 
-import { etcdCommand } from './etcd-command.ts';
-import { freePort } from './ports.ts';
-import { startProgram, startServer } from './program.ts';
+import { etcdCommand } from '../etcd-command.ts';
+import { freePort } from '../ports.ts';
+import { startProgram, startServer } from '../program.ts';
 
 export const TOKEN = 'a-token';
 

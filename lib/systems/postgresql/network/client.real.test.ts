@@ -95,6 +95,13 @@ void describe('PostgreSQL as its clients use it', { skip: NO_POSTGRES }, () => {
       'connect',
       'connect',
     ]);
+
+    const logOf = async () =>
+      String((await secure.query("SELECT pg_read_file('server.log') AS log"))[0]?.['log']);
+    const before = await logOf();
+    assert.equal((await read({ port: secure.port, access: login('') })).did, 'connect');
+    await secure.restart(); // waits for all backends
+    assert.doesNotMatch((await logOf()).slice(before.length), /could not receive data|SSL error/);
   });
 
   void test('a wrong password is reported as a refused login, also during the pause; a missing database isn’t', async () => {

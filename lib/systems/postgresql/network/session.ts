@@ -87,6 +87,8 @@ export const logIn = async (
     connector.watch(socket, address);
     const client = clientOf(place, address, socket, isTls);
     await client.connect().catch((cause: unknown) => {
+      // The server logs a client that leaves without ending TLS.
+      client.connection.stream.end();
       setImmediate(() => socket.destroy());
       throw cause;
     });

@@ -53,3 +53,13 @@ test('the table stays small while writers come and go', () => {
     );
   }
 });
+
+test('the table stays small while a writer keeps changing its series', () => {
+  const [{ pack }, unpack] = [createPacking(), createUnpacking()];
+  for (let at = 0; at < 60; at += 1) {
+    const batch = batchOf(at, a, ...Array.from({ length: 1000 }, (_, i) => ({ node: `${at}-${i}` })));
+    const packed = pack([batch]);
+    assert.ok(packed.added.first < 20);
+    assert.deepEqual(unpack(packed)[0]?.[0], batch);
+  }
+});

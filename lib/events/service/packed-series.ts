@@ -23,6 +23,9 @@ export interface PackedSeries {
 /** A list that isn't used for this long counts as abandoned. */
 const PERIOD_MS = 60_000;
 
+/** So few replaced label sets aren't worth a new table. */
+const TOLERATED_SETS = 10_000;
+
 /** Stands for the first label set of a batch without values. */
 const NO_LABELS: Labels = {};
 
@@ -41,14 +44,20 @@ class SentLists {
   /** How many label sets it has, and how many of them were used in this period. */
   #held = 0;
   #used = 0;
+  /** How many are in lists that their writer has replaced. */
+  #replaced = 0;
   #since: Ms | null = null;
-  /** Whether most of it was abandoned during the last period. */
-  isWasteful = false;
+  #wasIdle = false;
+
+  /** Whether most of it was replaced, or wasn't used during the last period. */
+  get isWasteful(): boolean {
+    return this.#wasIdle || this.#replaced > Math.max(TOLERATED_SETS, this.#held / 2);
+  }
 
   /** Finds the list of a batch. A new one is also pushed to `added`. */
   indexOf({ at, values }: SeriesBatch, added: (readonly Labels[])[]): number {
     if (this.#since === null || Math.abs(at - this.#since) >= PERIOD_MS) {
-      this.isWasteful = this.#held > 2 * this.#used;
+      this.#wasIdle = this.#held > 2 * this.#used;
       [this.#since, this.#used] = [at, 0];
     }
     const first = values[0]?.labels ?? NO_LABELS;
@@ -58,6 +67,7 @@ class SentLists {
       list = { index: this.length, sets: values.map(({ labels }) => labels), usedIn: null };
       this.#known.set(first, list);
       this.length += 1;
+      this.#replaced += sets.length;
       this.#held += values.length;
       added.push(list.sets);
     }

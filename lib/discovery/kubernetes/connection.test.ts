@@ -67,3 +67,13 @@ test('a kubeconfig file is found beside the configuration, and takes precedence'
     /ENOENT/,
   );
 });
+
+test('the error about a broken kubeconfig names its place, but none of its text', (t) => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'quorate-kubeconfig-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  writeFileSync(path.join(folder, 'config'), 'users:\n  - user:\n      token: s3cret\n\tname: a\n');
+  assert.throws(
+    () => connectionOf(new KubeConfig(), { kubeconfig_file: 'config' }, OPEN_ACCESS, folder),
+    ({ message }: Error) => /config can’t be read: .*\(4:1\)$/.test(message) && !message.includes('s3cret'),
+  );
+});

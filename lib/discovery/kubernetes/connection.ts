@@ -1,11 +1,22 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import type { KubeConfig } from '@kubernetes/client-node';
 
+import { messageOf } from '#lib/model/message-of.ts';
 import type { Access } from '#lib/model/targets/access.ts';
+import { replaceDefaultLookup } from '#lib/runtime/network/names/lookup.ts';
 import { proxyFor } from '#lib/runtime/network/proxy.ts';
 
+import { openApi } from './network/api.ts';
+import type { KubernetesApi } from './network/api.ts';
+
 const NAME = 'api';
+
+interface Settings {
+  readonly api_server?: string | undefined;
+  readonly kubeconfig_file?: string | undefined;
+}
 
 const userOf = ({ authorization, tls }: Access) => {
   const [type = '', credentials = ''] = (authorization ?? '').split(' ');
@@ -21,18 +32,26 @@ const userOf = ({ authorization, tls }: Access) => {
   };
 };
 
+/** The library's error quotes the lines around a mistake, which may have a token. */
+const loadFile = (empty: KubeConfig, file: string): void => {
+  try {
+    empty.loadFromFile(file);
+  } catch (cause) {
+    throw new Error(`the kubeconfig ${file} can’t be read: ${messageOf(cause).split('\n')[0]}`, { cause });
+  }
+};
+
 /**
  * How to reach the Kubernetes API: at the given address, as in a kubeconfig file, or as a pod's service account.
  * @throws Error if the file can't be read
  */
 export const connectionOf = (
   empty: KubeConfig,
-  settings: { readonly api_server?: string | undefined; readonly kubeconfig_file?: string | undefined },
+  settings: Settings,
   access: Access,
   folder: string,
 ): KubeConfig => {
-  if (settings.kubeconfig_file !== undefined)
-    empty.loadFromFile(path.resolve(folder, settings.kubeconfig_file));
+  if (settings.kubeconfig_file !== undefined) loadFile(empty, path.resolve(folder, settings.kubeconfig_file));
   else if (settings.api_server === undefined) empty.loadFromCluster();
   else {
     const proxyUrl = proxyFor(new URL(settings.api_server), access.http?.proxy ?? null);
@@ -56,3 +75,14 @@ export const connectionOf = (
   }
   return empty;
 };
+
+/** The same, ready for requests. The library is loaded only where Kubernetes is configured. */
+export const connect = async (settings: Settings, access: Access, folder: string): Promise<KubernetesApi> => {
+  replaceDefaultLookup();
+  const { KubeConfig: Empty } = await import('@kubernetes/client-node');
+  return openApi(connectionOf(new Empty(), settings, access, folder));
+};
+
+/** The namespace of the pod that Quorate runs in. @throws Error if it runs in none */
+export const ownNamespace = (): string =>
+  readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/namespace', 'utf8').trim();

@@ -1,20 +1,17 @@
-import { readFileSync } from 'node:fs';
-
 import { z } from 'zod';
 
 import { messageOf } from '#lib/model/message-of.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
-import { replaceDefaultLookup } from '#lib/runtime/network/names/lookup.ts';
 
 import { discoveryKind } from '../discovery.ts';
 import { objectsFor, withMetadata } from './attached-metadata.ts';
-import { connectionOf } from './connection.ts';
+import { connect, ownNamespace } from './connection.ts';
 import { followObjects } from './objects.ts';
-import type { ResourceName } from './objects.ts';
+import { RESOURCES } from './resources.ts';
+import type { ResourceName } from './resources.ts';
 import { ROLES } from './targets.ts';
 import type { KubernetesObjects, KubernetesRole } from './targets.ts';
 
-const OWN_NAMESPACE = '/var/run/secrets/kubernetes.io/serviceaccount/namespace';
 /** Changes often come in groups. */
 const SETTLE_MS = 500;
 
@@ -75,16 +72,16 @@ export const kubernetesDiscovery = discoveryKind({
     signal.addEventListener('abort', () => settling !== null && clearTimeout(settling), { once: true });
 
     const begin = async (): Promise<void> => {
-      replaceDefaultLookup();
-      const library = await import('@kubernetes/client-node');
-      const connection = connectionOf(new library.KubeConfig(), settings, context.access, context.folder);
+      const api = await connect(settings, context.access, context.folder);
       const { names, own_namespace: isOwn } = settings.namespaces;
-      const namespaces = isOwn ? [...names, readFileSync(OWN_NAMESPACE, 'utf8').trim()] : names;
+      const namespaces = isOwn ? [...names, ownNamespace()] : names;
       const server = settings.api_server ?? settings.kubeconfig_file ?? 'kubernetes';
       const attempts = context.connector.gate.attempts(server, context.access);
       const publish = (): void => {
         settling = null;
         const current = followed.map(([resource, objects]) => [resource, objects.current()] as const);
+        const errors = [...new Set(followed.flatMap(([, objects]) => objects.error() ?? []))];
+        if (errors.length > 0) return failed(errors.join('; '));
         if (current.some(([, objects]) => objects === null)) return;
         const objects: KubernetesObjects = { ...NONE, ...Object.fromEntries(current) };
         found(withMetadata(targets(objects), objects, attached, role));
@@ -93,15 +90,13 @@ export const kubernetesDiscovery = discoveryKind({
       const followed = wanted.map((resource) => {
         const selector = settings.selectors.find(({ role }) => RESOURCE_OF[role] === resource);
         const selection = {
-          resource,
+          resource: RESOURCES[resource],
+          keep: (object: unknown) => object,
           namespaces,
           labelSelector: selector?.label,
           fieldSelector: selector?.field,
         };
-        return [
-          resource,
-          followObjects(library, connection, selection, changed, failed, { signal, attempts }),
-        ] as const;
+        return [resource, followObjects(selection, { api, attempts, onChange: changed, signal })] as const;
       });
     };
     begin().catch((cause: unknown) => failed(messageOf(cause)));

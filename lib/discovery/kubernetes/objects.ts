@@ -1,121 +1,159 @@
-import type * as Kubernetes from '@kubernetes/client-node';
-import type { KubeConfig, KubernetesObject, ListWatch } from '@kubernetes/client-node';
+import { isDeepStrictEqual } from 'node:util';
+
+import { z } from 'zod';
 
 import { codeOf } from '#lib/model/code-of.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { pause } from '#lib/runtime/clock.ts';
 import { refusalBy } from '#lib/runtime/network/gate/credentials.ts';
 import type { Attempts } from '#lib/runtime/network/gate/gate.ts';
 
-/** A kind of object: where the API lists it, and how the API calls it. */
-interface Resource {
-  readonly group: 'api/v1' | `apis/${string}`;
-  readonly plural: string;
-  readonly kind: string;
-  readonly isNamespaced: boolean;
-}
+import { statusError } from './network/api.ts';
+import type { KubernetesApi } from './network/api.ts';
+import type { Resource } from './resources.ts';
 
-export const RESOURCES = {
-  nodes: { group: 'api/v1', plural: 'nodes', kind: 'Node', isNamespaced: false },
-  pods: { group: 'api/v1', plural: 'pods', kind: 'Pod', isNamespaced: true },
-  services: { group: 'api/v1', plural: 'services', kind: 'Service', isNamespaced: true },
-  endpoints: { group: 'api/v1', plural: 'endpoints', kind: 'Endpoints', isNamespaced: true },
-  endpointSlices: {
-    group: 'apis/discovery.k8s.io/v1',
-    plural: 'endpointslices',
-    kind: 'EndpointSlice',
-    isNamespaced: true,
-  },
-  ingresses: { group: 'apis/networking.k8s.io/v1', plural: 'ingresses', kind: 'Ingress', isNamespaced: true },
-  namespaces: { group: 'api/v1', plural: 'namespaces', kind: 'Namespace', isNamespaced: false },
-  replicaSets: { group: 'apis/apps/v1', plural: 'replicasets', kind: 'ReplicaSet', isNamespaced: true },
-  jobs: { group: 'apis/batch/v1', plural: 'jobs', kind: 'Job', isNamespaced: true },
-  leases: { group: 'apis/coordination.k8s.io/v1', plural: 'leases', kind: 'Lease', isNamespaced: true },
-} as const satisfies Record<string, Resource>;
-export type ResourceName = keyof typeof RESOURCES;
-
-/** Which objects to follow. */
-export interface Selection {
-  readonly resource: ResourceName;
+/** Which objects to follow, and what to remember of them. */
+export interface Selection<T> {
+  readonly resource: Resource;
   /** Empty: all namespaces. */
   readonly namespaces: readonly string[];
   readonly labelSelector?: string | undefined;
   readonly fieldSelector?: string | undefined;
+  /** Null: the object is of no interest. A large cluster has many thousands. */
+  readonly keep: (object: unknown) => T | null;
 }
 
-export interface FollowedObjects<T extends KubernetesObject> {
+export interface Following {
+  readonly api: KubernetesApi;
+  readonly attempts: Attempts;
+  /** Is called when what is kept has changed, and when an error begins or ends. */
+  readonly onChange: () => void;
+  readonly signal: AbortSignal;
+}
+
+export interface FollowedObjects<T> {
   /** Null until they were listed for the first time. */
   current(): readonly T[] | null;
+  /** Why they may be out of date; null: they aren't. */
+  error(): string | null;
 }
 
 const RETRY_MS: Ms = 5000;
+/** Between two watches, in case that a proxy ends them at once. */
+const RENEW_MS: Ms = 200;
+const PAGE_SIZE = '100';
+/** The server no longer has the changes since our version. */
+const GONE = 410;
+
+const named = z.object({
+  metadata: z.object({
+    namespace: z.string().default(''),
+    name: z.string().default(''),
+    resourceVersion: z.string(),
+  }),
+});
+const pageShape = z.object({
+  metadata: z.object({ resourceVersion: z.string(), continue: z.string().optional() }),
+  items: z.array(z.unknown()).nullable(),
+});
+const eventShape = z.object({ type: z.string(), object: z.unknown() });
+
+const keyOf = ({ metadata }: z.infer<typeof named>): string => `${metadata.namespace}/${metadata.name}`;
+
+/** See "Efficient detection of changes" in the Kubernetes documentation. */
+const followPath = <T>(
+  path: string,
+  { labelSelector, fieldSelector, keep }: Selection<T>,
+  { api, attempts, onChange, signal }: Following,
+): FollowedObjects<T> => {
+  let objects: Map<string, T> | null = null;
+  /** Null: they must be listed. */
+  let version: string | null = null;
+  let error: string | null = null;
+  const setError = (next: string | null): void => {
+    if (error === next) return;
+    error = next;
+    onChange();
+  };
+
+  const list = async (): Promise<string> => {
+    const found = new Map<string, T>();
+    let page: z.infer<typeof pageShape> | undefined;
+    do {
+      const query = { labelSelector, fieldSelector, limit: PAGE_SIZE, continue: page?.metadata.continue };
+      page = pageShape.parse(await api.get(path, query, signal));
+      for (const object of page.items ?? []) {
+        const kept = keep(object);
+        if (kept !== null) found.set(keyOf(named.parse(object)), kept);
+      }
+    } while (page.metadata.continue);
+    objects = found;
+    onChange();
+    return page.metadata.resourceVersion;
+  };
+  const onEvent = (event: unknown): void => {
+    const { type, object } = eventShape.parse(event);
+    if (type === 'ERROR') throw statusError(object);
+    const name = named.parse(object);
+    version = name.metadata.resourceVersion;
+    const kept = type === 'DELETED' || type === 'BOOKMARK' ? null : keep(object);
+    if (isDeepStrictEqual(objects?.get(keyOf(name)) ?? null, kept)) return;
+    if (kept === null) objects?.delete(keyOf(name));
+    else objects?.set(keyOf(name), kept);
+    onChange();
+  };
+  const onOpen = (): void => {
+    attempts.accepted(path);
+    setError(null);
+  };
+
+  /** @returns how long to wait before the next time */
+  const follow = async (): Promise<Ms> => {
+    if (attempts.standing(path, performance.now()) !== null) return RETRY_MS;
+    const wasListed = version !== null;
+    try {
+      version ??= await list();
+      await api.watch(path, { labelSelector, fieldSelector, resourceVersion: version }, signal, {
+        onOpen,
+        onEvent,
+      });
+      return RENEW_MS;
+    } catch (cause) {
+      const code = Number(codeOf(cause));
+      if (code === GONE) version = null;
+      if ((code === GONE && wasListed) || signal.aborted) return RENEW_MS;
+      setError(cause instanceof z.ZodError ? `${path} isn’t what Kubernetes answers` : messageOf(cause));
+      const refusal = refusalBy(code, messageOf(cause));
+      if (refusal !== null) attempts.refused(path, refusal, performance.now());
+      return RETRY_MS;
+    }
+  };
+  const run = async (): Promise<void> => {
+    while (!signal.aborted) await pause(await follow(), signal);
+  };
+  void run();
+  return { current: () => objects && [...objects.values()], error: () => error };
+};
 
 /**
- * Lists objects and follows their changes until the signal aborts. After an error it starts again, and the previous
- * objects stay.
- * @param library loaded only where Kubernetes is configured
+ * Lists objects once, and follows their changes until the signal aborts. After an error it goes on where it was, and the
+ * previous objects stay.
  */
-export const followObjects = <T extends KubernetesObject>(
-  library: typeof Kubernetes,
-  connection: KubeConfig,
-  { resource, namespaces, labelSelector, fieldSelector }: Selection,
-  onChange: (object: T | null) => void,
-  onError: (error: string) => void,
-  { signal, attempts }: { readonly signal: AbortSignal; readonly attempts: Attempts },
-): FollowedObjects<T> => {
-  const { group, plural, kind, isNamespaced }: Resource = RESOURCES[resource];
-  const api = library.KubernetesObjectApi.makeApiClient(connection);
-  const listed = new Set<ListWatch<T>>();
-  const places = isNamespaced && namespaces.length > 0 ? namespaces : [null];
-  const all = places.map((namespace) => {
-    const where = namespace === null ? '' : `namespaces/${encodeURIComponent(namespace)}/`;
-    const path = `/${group}/${where}${plural}`;
-    const list = async () => {
-      const found = await api.list<T>(
-        group.replace(/^apis?\//, ''),
-        kind,
-        namespace ?? undefined,
-        undefined,
-        undefined,
-        undefined,
-        fieldSelector,
-        labelSelector,
-      );
-      attempts.accepted(path);
-      listed.add(informer);
-      return found;
-    };
-    const informer: ListWatch<T> = new library.ListWatch<T>(
-      path,
-      new library.Watch(connection),
-      list,
-      false,
-      labelSelector,
-      fieldSelector,
-    );
-    const start = (): void => {
-      if (signal.aborted) return;
-      if (attempts.standing(path, performance.now()) !== null)
-        return void setTimeout(start, RETRY_MS).unref();
-      informer.start().then(
-        () => onChange(null),
-        (cause: unknown) => retry(cause),
-      );
-    };
-    const retry = (cause: unknown): void => {
-      if (signal.aborted) return;
-      onError(messageOf(cause));
-      const refusal = refusalBy(Number(codeOf(cause)), messageOf(cause));
-      if (refusal !== null) attempts.refused(path, refusal, performance.now());
-      setTimeout(start, RETRY_MS).unref();
-    };
-    informer.on('change', onChange);
-    informer.on('error', retry);
-    signal.addEventListener('abort', () => void informer.stop(), { once: true });
-    start();
-    return informer;
-  });
+export const followObjects = <T>(selection: Selection<T>, following: Following): FollowedObjects<T> => {
+  const { resource, namespaces } = selection;
+  const places =
+    resource.isNamespaced && namespaces.length > 0
+      ? namespaces.map((name) => `namespaces/${encodeURIComponent(name)}/`)
+      : [''];
+  const all = places.map((place) =>
+    followPath(`/${resource.group}/${place}${resource.plural}`, selection, following),
+  );
   return {
-    current: () => (listed.size < all.length ? null : all.flatMap((informer) => [...informer.list()])),
+    current: () => {
+      const lists = all.map((each) => each.current());
+      return lists.includes(null) ? null : lists.flatMap((list) => list ?? []);
+    },
+    error: () => all.map((each) => each.error()).find((error) => error !== null) ?? null,
   };
 };

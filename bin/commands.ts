@@ -25,6 +25,7 @@ const SERVER_OPTIONS: Command['options'] = [
   'listen',
   'data',
   'config',
+  'kubeconfig',
   'alertmanager.config.file',
   'demo',
   'insecure',

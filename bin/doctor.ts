@@ -7,6 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { connectionsNeeded } from '#lib/targets/connections-needed.ts';
 
+import { checkKubernetes } from './doctor/kubernetes.ts';
 import { unknown } from './doctor/result.ts';
 import type { CheckResult } from './doctor/result.ts';
 import { checkHeld } from './doctor/held.ts';
@@ -68,6 +69,8 @@ async function* checkMonitoring(first: Extract<Loaded, { ok: true }>): AsyncGene
   const skews: Ms[] = [];
   yield ['Limits', checkLimits(connectionsNeeded(config, discovered))];
   yield ['Targets', await checkTargets(config, discovered, connector, (skew) => skews.push(skew))];
+  if (config.kubernetes !== null)
+    yield ['Kubernetes', await checkKubernetes(config.kubernetes, config, connector)];
   yield ['Clock', checkClock(skews)];
   yield ['Receivers', await checkReceivers(config, connector)];
 }

@@ -23,6 +23,11 @@ export const OPTIONS = {
   },
   data: { type: 'string', value: 'DIR', about: 'The data folder. The server’s default is `./data`.' },
   config: { type: 'string', value: 'FILE', about: 'A `quorate.yml` or `prometheus.yml`.' },
+  kubeconfig: {
+    type: 'string',
+    value: 'FILE',
+    about: 'Finds the clusters on this Kubernetes, whose pods Quorate must be able to reach.',
+  },
   'alertmanager.config.file': {
     type: 'string',
     value: 'FILE',

@@ -72,6 +72,7 @@ export const environmentOf = async (options: Options): Promise<Record<string, st
       QUORATE_INSECURE: options.insecure ? '1' : '0',
       QUORATE_DATA: absolute(options.data),
       QUORATE_CONFIG: absolute(options.config),
+      QUORATE_KUBECONFIG: absolute(options.kubeconfig),
       QUORATE_ALERTMANAGER_CONFIG: absolute(options['alertmanager.config.file']),
       QUORATE_DEMO: options.demo ? '1' : undefined,
       QUORATE_FEATURES: options['enable-feature']?.join(',') ?? '',

@@ -19,6 +19,7 @@ export const LAYERS: readonly Layer[] = [
   ...pure(
     'systems',
     'detection',
+    'kubernetes',
     'diagnosis',
     'infrastructure',
     'alerting',

@@ -87,6 +87,7 @@ keys:
   listen_push.kafka.*.brokers: Addresses of brokers.
   listen_push.kafka.*.topics: Topics with spans or log lines.
   listen_push.kafka.*.group: The consumer group.
+  kubernetes: Turns on the [discovery of clusters](../kubernetes.md).
   hub: Makes this instance a [site](../sites.md) that reports to another Quorate. It needs the site’s token in `authorization`.
   hub.url: The address of the hub’s pages.
   hub.headers: Headers of each request.

@@ -28,7 +28,7 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   cloudnativepg: {
     left: 'Each status runs eight queries as the superuser. With a login, a session named `quorate` for each client check.',
     written: 'the same as in PostgreSQL.',
-    seen: null,
+    seen: '1.31 with PostgreSQL 15, without a login',
   },
   cockroachdb: { left: 'No log line for a health check, which counts in its telemetry.', seen: null },
   consul: {

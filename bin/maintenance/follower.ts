@@ -78,7 +78,7 @@ export class Follower {
             .sort()
             .join(' ')}`,
         );
-      else if (!this.#hasSeenStop && elapsedMs < graceMs)
+      else if (!this.#hasSeenStop && this.#maintenance.nodes.length > 0 && elapsedMs < graceMs)
         say(
           `no node was seen to stop; watching for ${formatDuration(graceMs)} in case one still does (--grace)`,
         );

@@ -90,7 +90,7 @@ export const reserve = async (
     id = null;
     for (const { nodes, answer, reason } of asked.clusters)
       if (answer === 'yes' && nodes.length === 0) say(reason.text);
-    say(`reserved ${begun.nodes.join(', ')} until ${begun.endsAt} as ${begun.id}`);
+    say(`reserved ${begun.nodes.join(', ') || 'no node'} until ${begun.endsAt} as ${begun.id}`);
     return begun;
   };
   return poll(waitMs, attempt, signal).finally(() => id !== null && withdraw(api, id));
@@ -102,5 +102,5 @@ export const release = async (
   signal: AbortSignal,
 ): Promise<void> => {
   await poll(OUTAGE_MS, () => api.end(id).then(() => true), signal);
-  say(`released ${nodes.join(', ')}`);
+  say(`released ${nodes.join(', ') || 'no node'}`);
 };

@@ -8,6 +8,7 @@ import { useEffect } from 'react';
 import { useCritical } from '#components/alerts/use-critical.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { ManualLinks } from '#components/help/manual-links.tsx';
+import { UnreadNotice } from '#components/kubernetes/unread-notice.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { OpenRisks } from '#components/risks/open-risks.tsx';
@@ -128,6 +129,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   const table = (
     <>
       <FiringAlerts />
+      <UnreadNotice />
       <OpenRisks limit={1} className="-mt-2 mb-3" />
       {affected > 1 ? (
         <FleetGrid clusters={sorted} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />

@@ -3,6 +3,7 @@
 import { Fragment } from 'react';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
+import { FoundClusters } from '#components/kubernetes/found-clusters.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
@@ -287,6 +288,7 @@ export const Targets = () => {
       <p className="lede mb-5 mt-1">{t('ui.targets-lede')}</p>
       <Failure message={(error ?? probeError)?.message} className="mb-4" />
       {!isPast && <UnusedTitles />}
+      <FoundClusters />
       <OwnTargets
         onChange={() => {
           rescrape();

@@ -2,8 +2,10 @@
 
 import { ChartColumn, Link2, Zap } from 'lucide-react';
 import { useRouter } from 'next/navigation';
+import { useEffect } from 'react';
 
 import { useRights } from '#components/accounts/rights.tsx';
+import { FoundClusters } from '#components/kubernetes/found-clusters.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
@@ -114,11 +116,19 @@ export const FirstStart = ({ systems }: { systems: readonly string[] }) => {
   const t = useTranslations();
   const router = useRouter();
   const { isEditor } = useRights();
+  const { status } = useSnapshot();
+  const hasFound = status?.kubernetes != null && status.configured;
+  useEffect(() => {
+    if (hasFound) router.refresh();
+  }, [hasFound, router]);
   if (!isEditor) return <h1 className="verdict">{t('accounts.nothing-to-read')}</h1>;
   return (
     <div className="mx-auto max-w-[1160px] pt-16">
       <h1 className="verdict">{t('ui.start.verdict')}</h1>
       <p className="lede mt-1">{t('ui.start.lede')}</p>
+      <div className="mt-8 empty:hidden">
+        <FoundClusters />
+      </div>
       <div className="mt-8 grid border-y border-line-2 max-md:divide-y md:grid-cols-3 md:divide-x divide-line-2">
         <Door icon={Link2} title={t('ui.watch.title')} text={t('ui.watch.text')}>
           <WatchAddress focus onAdded={() => router.refresh()} />

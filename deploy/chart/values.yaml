@@ -10,7 +10,12 @@ imagePullSecrets: []
 replicas: 1
 
 # The content of quorate.yml. By default, self.external_url is the address of the ingress.
-config: {}
+config:
+  kubernetes:
+    # Finds the clusters by their labels.
+    enabled: true
+    # Empty: all.
+    namespaces: []
 # The texts of more files beside it, such as rules, by name.
 files: {}
 # The texts of files in /etc/quorate/secrets, by name, for keys such as password_file.
@@ -46,7 +51,7 @@ ingress:
 serviceAccount:
   annotations: {}
 rbac:
-  # Lets kubernetes_sd_configs list and watch objects in all namespaces.
+  # Lets discovery list and watch objects in all namespaces. It may read no Secret.
   create: true
   # To scrape kubelets, for example: { apiGroups: [''], resources: [nodes/metrics], verbs: [get] }
   extraRules: []

@@ -194,6 +194,7 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
       const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall, {
         liveness,
         dependencies,
+        isDiscovered: plan.awaitsDiscovery,
       });
       unreadable = unreadableIn(judged, liveness).length;
       const next = { ...judged, members: (members ??= judged.members) };
@@ -372,8 +373,11 @@ export const createGroup = (
       if (standby !== null) clients = { ...clients, write: null };
       const uncounted = memory.followUncounted(ids, seen, view.known, clients);
       snapshot = withoutMembers(seen, uncounted);
-      for (const { node } of plan.members)
-        if (liveness(node).state === 'down') recovery.noteAbsence(node, mono);
+      for (const { node } of plan.members) {
+        const { state, isCrashed, isMaintained } = liveness(node);
+        if (state === 'down') recovery.noteAbsence(node, mono);
+        if (isCrashed === true || isMaintained === true) leaderChanges.stopped(node, mono);
+      }
       const ownReports = memory.followOwnReports(ids, seen, view.known);
       const shown = withWords(shownCluster(snapshot), ownReports);
       const { status: cluster = shown, events = [] } =

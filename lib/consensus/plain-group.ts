@@ -18,7 +18,8 @@ export const plainGroup = (
   {
     liveness = () => ({ state: 'up', withheld: false }),
     dependencies,
-  }: Partial<Pick<Facts, 'liveness' | 'dependencies'>> = {},
+    isDiscovered,
+  }: Partial<Pick<Facts, 'liveness' | 'dependencies' | 'isDiscovered'>> = {},
 ): ClusterStatus => {
   const failedShare = nodes.reduce((least, node) => Math.min(least, failedShareOf(node)), 1);
   const cluster: ClusterState = {
@@ -47,6 +48,7 @@ export const plainGroup = (
     liveness,
     unreadable: unreadableIn(cluster, liveness),
     view: null,
+    isDiscovered,
     dependencies,
     before,
     now,

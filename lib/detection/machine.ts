@@ -1,5 +1,6 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { ProjectionJson } from '#lib/events/projection.ts';
+import type { Platform } from '#lib/model/clusters/pod.ts';
 import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
@@ -64,6 +65,8 @@ export type Input =
   | { readonly kind: 'measured'; readonly machines: readonly MachineReading[] }
   /** The limits that would explain a failure. They replace all previous ones. */
   | { readonly kind: 'reached'; readonly limits: readonly ReachedLimit[] }
+  /** What Kubernetes says. It replaces all that it said before. */
+  | { readonly kind: 'platform'; readonly platform: Platform }
   /** What stored series say about clusters. */
   | { readonly kind: 'series'; readonly readings: readonly SeriesReading[] }
   /** Somebody waits for the next result of a probe. */

@@ -51,6 +51,8 @@ export interface ClusterConfig extends Vantage, Dependent {
   /** Addresses of some members, used to discover the others. Empty: `members` lists all of them. */
   readonly seeds: readonly HostPort[];
   readonly members: readonly MemberConfig[];
+  /** Its members are pods that discovery on Kubernetes finds. Whatever they advertise, they are only asked at their own addresses. */
+  readonly isOnPods?: true;
   /** Null: the adapter's default. */
   readonly electionTimeoutMs: Ms | null;
   /** The topics that the margin leaves out. `*` stands for any text. */

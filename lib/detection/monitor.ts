@@ -18,6 +18,7 @@ import type { JudgedNode } from './live.ts';
 import type { Input, Monitor, MonitorOptions, Past } from './machine.ts';
 import type { MonitorConfig } from './monitor-config.ts';
 import { createHeldRequests } from './nodes/held-requests.ts';
+import { createPods } from './nodes/pods.ts';
 import { createReachedLimits } from './nodes/reached-limits.ts';
 import { createMachineReadings } from './nodes/machine-readings.ts';
 import { flagMaintenance } from './nodes/maintenance.ts';
@@ -107,8 +108,9 @@ export const createMonitor = ({
     createSkews((): Iterable<MonitoredNode> => nodes.values()),
   );
   const pushes = createPushes();
-  const planning = createPlanning(pushes, (id) => output.projection().nodes.get(id)?.job);
   const registry = createNodeRegistry({ output, versions, pools, derivedMetrics, health });
+  const pods = createPods(registry);
+  const planning = createPlanning(pushes, (id) => output.projection().nodes.get(id)?.job, pods.at);
   const { nodes, groups } = registry;
   const failures = createFailures(name, output, nodes);
   const isolation = createIsolation(output, health, nodes);
@@ -127,6 +129,7 @@ export const createMonitor = ({
     provenReads.has,
     planning.leaderOf,
     reachedLimits.of,
+    pods.causeOf,
   );
   const readTimes = createReadTimes(groups);
   const held = createHeldRequests(nodes);
@@ -291,6 +294,8 @@ export const createMonitor = ({
         return machines.take(input.machines, at.mono);
       case 'reached':
         return reachedLimits.take(input.limits);
+      case 'platform':
+        return pods.take(input.platform) ? planning.outdate() : undefined;
       case 'series':
         if (fromSeries.take(input.readings, at)) planning.outdate();
         follow(at);
@@ -351,6 +356,7 @@ export const createMonitor = ({
       onHost: registry.onHost,
       groups,
       machine: machines.of,
+      platform: pods.platform,
       locations: locator.locations,
       ownHosts: network?.ownHosts ?? [],
       symptoms: symptoms.of,

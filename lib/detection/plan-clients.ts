@@ -1,6 +1,6 @@
 import { clientAddressOf, reportsSources, takesWrites } from '#lib/consensus/readings/adapter.ts';
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
-import { listedAddresses } from '#lib/consensus/readings/client-addresses.ts';
+import { addressAt, listedAddresses } from '#lib/consensus/readings/client-addresses.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { CLIENT_CHECK, CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
@@ -77,7 +77,9 @@ export const clientProbes = (
   const reporters = [leader(name) ?? [], members.map(({ live }) => live.node)].flat();
   const listed = listedAddresses(reporters.map((node) => known(name, node)));
   const serving = members.flatMap(({ address: probed, live }) => {
-    const address = clientAddressOf(adapter, probed, known(name, live.node), listed);
+    const given = clientAddressOf(adapter, probed, known(name, live.node), listed);
+    const isConfined = given !== null && cluster.isOnPods === true;
+    const address = isConfined ? addressAt(hostOf(probed), portOf(given, 0)) : given;
     return address === null
       ? []
       : { node: live.node, address, fallback: address === probed ? live.target : null };

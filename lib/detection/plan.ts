@@ -2,6 +2,7 @@ import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { calmIntervalOf } from '#lib/consensus/readings/endpoints.ts';
 import type { ClusterPlan } from '#lib/consensus/view/cluster-plan.ts';
+import type { PodLookup } from '#lib/model/clusters/pod.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -95,6 +96,8 @@ export interface Circumstances {
   readonly departed?: (cluster: string) => ReadonlySet<NodeId>;
   /** The job or cluster whose history is stored under a node id. Absent: none has any. */
   readonly ownerOf?: (node: NodeId) => string | undefined;
+  /** The pod at an address. Absent: there are none. */
+  readonly podAt?: PodLookup;
   /** What a member has reported. Absent: nothing. */
   readonly known?: (cluster: string, node: NodeId) => Fields;
 }
@@ -171,6 +174,18 @@ const membersOf = (
   }));
 };
 
+/** A member runs where its pod does, unless the configuration says otherwise. */
+const placed = (cluster: ClusterConfig, member: PlannedMember, { podAt }: Circumstances): PlannedMember => {
+  const pod = podAt?.(member.at);
+  const { allowedHosts } = cluster.access;
+  const isForeign =
+    allowedHosts !== undefined && member.at !== null && pod?.namespace !== cluster.name.split('.')[0];
+  if (isForeign) return { ...member, at: null };
+  return pod === undefined
+    ? member
+    : { ...member, host: member.host ?? pod.host, zone: member.zone ?? pod.zone };
+};
+
 const planCluster = (
   cluster: ClusterConfig,
   known: ReadonlyMap<NodeId, NodePlan>,
@@ -182,13 +197,14 @@ const planCluster = (
   const nodes: NodePlan[] = [];
   const probes: ProbeSpec[] = [];
   const probed: ProbedMember[] = [];
-  const all = membersOf(cluster, found, known);
+  const all = membersOf(cluster, found, known).map((member) => placed(cluster, member, circumstances));
   const departed = circumstances.departed?.(cluster.name);
   const staying = all.filter(({ node }) => departed?.has(toNodeId(node)) !== true);
   // Somebody must say when they are back.
   const members = staying.length === 0 ? all : staying;
-  const first = toNodeId(members.find(({ at }) => at !== null)?.node ?? '');
-  const addresses = [...cluster.seeds, ...members.flatMap(({ at }) => at ?? [])];
+  const present = members.filter(({ at, isGone }) => at !== null && isGone !== true);
+  const first = toNodeId(present[0]?.node ?? '');
+  const addresses = [...cluster.seeds, ...present.flatMap(({ at }) => at ?? [])];
   for (const member of members) {
     const id = toNodeId(member.node);
     const own =
@@ -197,9 +213,12 @@ const planCluster = (
         : adapter === null
           ? [connectProbe(cluster, id, member.at, circumstances)]
           : probesOf(cluster, id, member.at, adapter, addresses, first, circumstances);
-    probes.push(...own);
+    probes.push(
+      ...(member.isGone === true ? own.map((probe) => ({ ...probe, isGone: true as const })) : own),
+    );
     const live = own.find((probe) => probe.endpoint === 'liveness');
-    if (live !== undefined && member.at !== null) probed.push({ address: member.at, live });
+    if (live !== undefined && member.at !== null && member.isGone !== true)
+      probed.push({ address: member.at, live });
     nodes.push({
       id,
       name: member.node,
@@ -224,6 +243,7 @@ const planCluster = (
       adapter,
       ...(cluster.dependsOn === undefined ? {} : { dependsOn: cluster.dependsOn }),
       ...(cluster.seeds.length > 0 && found?.members == null ? { areSeeds: true } : {}),
+      ...(members.length === 0 && { awaitsDiscovery: true }),
       ...(cluster.readIntervalMs !== undefined &&
         hasReadCheck(adapter) && { readIntervalMs: cluster.readIntervalMs }),
       ...(cluster.writeCheck === undefined ? {} : { writeCheck: { intervalMs, timeoutMs, slowMs, address } }),
@@ -234,6 +254,7 @@ const planCluster = (
         zone: member.zone,
         address: member.at,
         names: member.names,
+        ...(member.aliases === undefined ? {} : { aliases: member.aliases }),
         readError: adapter === null ? (found?.errors[member.address] ?? null) : null,
       })),
     },
@@ -289,6 +310,7 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
       id: job.name,
       system: 'heartbeats',
       ...(job.dependsOn === undefined ? {} : { dependsOn: job.dependsOn }),
+      ...(checks.length === 0 && job.push === null && { awaitsDiscovery: true }),
       adapter: null,
       electionTimeoutMs: 0,
       members: checks.map(({ node: { id, labels } }) => ({

@@ -13,7 +13,11 @@ import type { Circumstances, Found, Plan } from './plan.ts';
 import type { Pushes } from './nodes/pushes.ts';
 
 /** Decides what to monitor, based on the configuration and on what was discovered. */
-export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstances['ownerOf']>) => {
+export const createPlanning = (
+  pushes: Pushes,
+  ownerOf: NonNullable<Circumstances['ownerOf']>,
+  podAt: Circumstances['podAt'] = () => undefined,
+) => {
   let config: MonitorConfig | null = null;
   let discovered: ReadonlyMap<string, readonly TargetGroup[]> = new Map();
   const found = new Map<ClusterId, Found>();
@@ -89,6 +93,7 @@ export const createPlanning = (pushes: Pushes, ownerOf: NonNullable<Circumstance
         without,
         counted,
         ownerOf,
+        podAt,
         fallbackOf: fallbacks.of,
         found: (cluster) => found.get(cluster) ?? null,
         leader: (cluster) => leaders.get(cluster) ?? null,

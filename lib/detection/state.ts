@@ -2,6 +2,7 @@ import type { Group } from '#lib/consensus/group.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
+import type { Platform } from '#lib/model/clusters/pod.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -24,6 +25,7 @@ export interface MonitorState {
   /** Unique per start. */
   readonly boot: string;
   readonly config: () => MonitorConfig | null;
+  readonly platform: () => Platform;
   readonly nodes: ReadonlyMap<NodeId, MonitoredNode>;
   readonly onHost: (host: string) => readonly MonitoredNode[];
   readonly due: () => Pick<DueNodes, 'isUnchanged'>;

@@ -17,7 +17,9 @@ import { openTargetCache } from '#lib/discovery/target-cache.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { clockJumped, threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
+import { createKubernetesDiscovery } from '#lib/kubernetes/service/discovery.ts';
 import { withReplicaGroup } from '#lib/metrics/config/metric-store.ts';
+import { NO_PLATFORM } from '#lib/model/clusters/pod.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownReplicaUrl } from '#lib/replicas/config/replica-url.ts';
@@ -179,6 +181,7 @@ export const startEngine = async (
     objects,
     inFile: () => configManager.current().titles,
     paused: () => pausedChecks(added.list(), given()),
+    members: () => current().clusters.flatMap(({ members }) => members),
     onChange: sendNaming,
   });
   const threads = createThreads({
@@ -193,6 +196,7 @@ export const startEngine = async (
     ownUrl: ownOrigin(LISTEN),
     config: () => current(),
     discovered: () => configManager.discovered(),
+    platform: () => kubernetes.platform(),
     start: START,
     sites: () => sites.review(),
     senderCheck: {
@@ -212,12 +216,22 @@ export const startEngine = async (
   const record = (event: MainEvent): void => {
     services.watch.record(event).catch(() => undefined); // a restart of the thread is recorded separately
   };
+  const sendPlatform = (): void => {
+    const platform = kubernetes.platform();
+    const data = services.data.followPods(platform?.pods ?? null);
+    void reportUnconfigured(
+      { data, watch: services.watch.followPlatform(platform ?? NO_PLATFORM) },
+      stopping.signal,
+    );
+  };
   /**
    * Sends the current configuration to the running threads. Threads that start later receive it in their options.
    * @param isEdited a user has changed or reloaded it
    */
   const configure = (isEdited = false): void => {
     const { heartbeats, scrapes } = configManager.discovered();
+    kubernetes.configure(configManager.current().kubernetes);
+    sendPlatform();
     compareOpenFiles(connectionsNeeded(current(), { heartbeats, scrapes }));
     connector.configure(current().unblockedAddresses);
     if (isEdited) connector.gate.endWaits();
@@ -282,7 +296,18 @@ export const startEngine = async (
     const config = sample.config();
     return config === null ? configManager.current() : withSample(configManager.current(), config);
   };
-  const current = (): Config => withReplicaGroup(added.beside(given()), replica?.databaseId());
+  const current = (): Config =>
+    withReplicaGroup(kubernetes.beside(added.beside(given())), replica?.databaseId());
+  const kubernetes = createKubernetesDiscovery({
+    folder,
+    connector,
+    clock: systemClock,
+    given: () => added.beside(given()),
+    onPlatform: sendPlatform,
+    onClusters: configure,
+    signal: stopping.signal,
+  });
+  kubernetes.configure(first.config.kubernetes);
   const targets = createTargetCommands({
     added,
     titles,
@@ -304,7 +329,7 @@ export const startEngine = async (
   const storage = threads.startStorage();
   if (process.env.QUORATE_DEMO === '1') await storage.then(startDemo);
   if (sample.config() === null) await sample.stop(); // ends the run of the last start
-  await Promise.all([storage, threads.startWatch()]);
+  await Promise.all([storage, kubernetes.ready().then(threads.startWatch)]);
   configure();
   configManager.follow();
   void followPrometheus({
@@ -343,6 +368,7 @@ export const startEngine = async (
     checkConfig: (text) => checkConfig(text, configManager, services.scraping),
     demo: sample,
     targets,
+    kubernetes,
     titles,
     naming: titles.naming,
     embeds,

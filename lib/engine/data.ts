@@ -60,6 +60,8 @@ import { serveSeries } from '#lib/traces/service/span-series.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import type { Naming } from '#lib/model/titles.ts';
 
+import { createPodChanges } from '#lib/maintenance/service/pod-changes.ts';
+import type { PodReport } from '#lib/model/clusters/pod.ts';
 import { reopenJsonLogs } from '#lib/runtime/json-log.ts';
 import { createDataMetrics } from '#lib/runtime/thread-metrics.ts';
 import { alertAppender, createStore, nodeAppender, supersedeAhead } from './data-samples.ts';
@@ -74,6 +76,8 @@ export interface DataOptions {
   readonly boot: string;
   readonly config: Config;
   readonly naming: Naming;
+  /** Null or absent: Kubernetes hasn't been read. */
+  readonly pods?: readonly PodReport[] | null;
   readonly found: readonly (readonly [string, readonly DiscoveredGroup[]])[];
   /** The URL of this monitor, for links in notifications. */
   readonly ownUrl: string;
@@ -222,7 +226,10 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     clock,
     config: () => config,
     samples,
-    accepted: (change) => alerting.accepted(change),
+    accepted: (change) => {
+      alerting.accepted(change);
+      if (change.events?.some(({ kind }) => kind === 'node.added') === true) followPods();
+    },
     refused: (change) => alerting.refused(change),
     timed: metrics.timed,
     signal: stopping.signal,
@@ -301,6 +308,11 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     projection: events.projection,
     advice: () => watch.remote(),
   };
+  const podChanges = createPodChanges(maintenance, options.pods ?? null);
+  /** A maintenance must begin before its member is missed. `runMaintenance` tries again, and reports a failure. */
+  const followPods = (): void => {
+    if (ready && storage.duty?.isStandby !== true) podChanges.follow().catch(() => undefined);
+  };
   const services: DataServices = {
     rules: alerting.rules,
     alerts: alerting.alerts,
@@ -338,6 +350,10 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         found = new Map(nextFound);
         if (ready) sync();
         void alerting.configure(next);
+      },
+      followPods: (pods) => {
+        podChanges.take(pods);
+        followPods();
       },
       setNaming: (next) => void (naming = next),
       rejectedRuleFiles: alerting.rejectedRuleFiles,
@@ -402,7 +418,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
         runSelfAlerts(own, signal),
         storage.duty?.isStandby === true
           ? Promise.resolve()
-          : runMaintenance(maintenance, alertAppender(samples), signal),
+          : runMaintenance(maintenance, podChanges, alertAppender(samples), signal),
         alerting.run(
           watch.firstSeries(signal).then(() => sites.first),
           signal,

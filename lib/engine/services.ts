@@ -1,4 +1,5 @@
 import type { Alerting } from '#lib/alerting/service/alerting.ts';
+import type { PodReport } from '#lib/model/clusters/pod.ts';
 import type { Config } from '#lib/settings/config.ts';
 import type { DetectionService, WatchControl } from '#lib/detection/service/services.ts';
 import type { DiscoveredGroup } from '#lib/discovery/discovery.ts';
@@ -40,6 +41,8 @@ export interface DataControl {
     found: readonly (readonly [string, readonly DiscoveredGroup[]])[],
     isEdited?: boolean,
   ): void;
+  /** @param pods null: Kubernetes hasn't been read */
+  followPods(pods: readonly PodReport[] | null): void;
   setNaming(naming: Naming): void;
   /** Reads the rule files again. @returns why some are rejected */
   rejectedRuleFiles(signal: AbortSignal): Promise<string[]>;

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
+import type { Platform } from '#lib/model/clusters/pod.ts';
 import { pause } from '#lib/runtime/clock.ts';
 import type { Discovered } from '#lib/settings/config-manager.ts';
 import type { Config } from '#lib/settings/config.ts';
@@ -50,6 +51,8 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   /** The current configuration, also for threads that are started again. */
   readonly config: () => Config;
   readonly discovered: () => Discovered;
+  /** Null: Kubernetes hasn't been read yet. */
+  readonly platform: () => Platform | null;
   readonly start: TelemetryOptions['start'];
   readonly titles: Pick<TitleStore, 'naming' | 'noteNodes' | 'noteHostNames'>;
   readonly sites: MainForData['sites'];
@@ -150,6 +153,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     config: config(),
     found: discovered().scrapes,
     naming: options.titles.naming(),
+    pods: options.platform()?.pods ?? null,
     ownUrl,
     term: options.term(),
     keys: { links: keys.links(), push: keys.push() },
@@ -175,6 +179,7 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     config: watched(),
     isStandby: options.term()?.role === 'standby',
     found: discovered().heartbeats,
+    platform: options.platform(),
     restoreWaitMs: RESTORE_WAIT_MS,
     isInterim: options.term()?.role === 'interim',
     loopCounters,

@@ -30,6 +30,8 @@ import { createOutbox } from '#lib/events/service/outbox.ts';
 import { createAdvice } from '#lib/maintenance/service/advice.ts';
 import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import { message } from '#lib/messages/message.ts';
+import { NO_PLATFORM } from '#lib/model/clusters/pod.ts';
+import type { Platform } from '#lib/model/clusters/pod.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Clock, Instant, Ms } from '#lib/model/time.ts';
@@ -49,6 +51,7 @@ export interface WatchOptions {
   readonly boot: string;
   readonly config: NodesConfig;
   readonly found: readonly (readonly [string, readonly TargetGroup[]])[];
+  readonly platform?: Platform | null;
   readonly loopCounters: SharedArrayBuffer;
   /** How long it waits for the stored state before it begins without. Absent: it doesn't wait. */
   readonly restoreWaitMs?: Ms;
@@ -304,6 +307,7 @@ export const createWatch = (
       if (startup.isPlanned()) plan();
       ticks.wake();
     },
+    followPlatform: (platform) => void step({ kind: 'platform', platform }),
     observations: () => (startup.isPlanned() ? observationsOf(monitor.state.nodes, now()) : observations),
     metrics: () => metrics.text(probes.counters, outbox.pending(), monitor.state),
   };
@@ -323,6 +327,7 @@ export const createWatch = (
       peer === 'data' ? delivery.attach(port) : serveNodeNames(port, monitor.state, step),
     run: (signal: AbortSignal) =>
       new Promise<void>((resolve) => {
+        control.followPlatform(options.platform ?? NO_PLATFORM);
         seeds.sync(config);
         startup.waitFor(options.restoreWaitMs ?? 0);
         ticks.start();

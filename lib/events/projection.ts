@@ -102,6 +102,20 @@ export const FindingSchema = z.object({
       holder: z.object({ kind: z.string(), name: z.string() }).optional(),
     })
     .optional(),
+  pods: z
+    .array(
+      z.object({
+        reason: z.string(),
+        namespace: z.string(),
+        pod: z.string(),
+        host: z.string(),
+        container: z.string().optional(),
+        exitCode: z.number().optional(),
+        detail: z.string().optional(),
+        node: z.string(),
+      }),
+    )
+    .optional(),
 });
 
 export const ClusterStatusSchema = z.object({

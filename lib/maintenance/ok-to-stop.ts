@@ -11,7 +11,7 @@ import { doubted, untouched, worstFirst } from './answer.ts';
 import type { Answer, ClusterAnswer } from './answer.ts';
 import { answersOf } from './cluster-answer.ts';
 import { withDependencies } from './dependencies.ts';
-import { select, unplacedAmong } from './places.ts';
+import { select, unplacedAmong, withKubernetesNodes } from './places.ts';
 import { candidatesAmong, isUnscraped } from './unclassified.ts';
 
 export interface StopAnswer {
@@ -71,7 +71,9 @@ export const okToStop = (
   at: Ms,
 ): StopAnswer => {
   const locations = state.locations();
-  const selected = select(locations, selection);
+  const { hosts: kubernetesNodes, unread } = state.platform();
+  const { known, drained } = withKubernetesNodes(locations, selection, kubernetesNodes);
+  const selected = select(locations, known);
   const { nodes, hosts } = selected;
   const isPlace = selected.machines.length + selection.rack.length + selection.zone.length > 0;
   const restsOn = new Set<string>();
@@ -107,6 +109,9 @@ export const okToStop = (
       answerOf,
     ),
     ...leftOut,
+    ...unread
+      .filter((each) => each.hosts.some((host) => drained.includes(host)))
+      .map(({ id: name }) => untouched(name, 'unknown', message('stop.unread-pods', { name }))),
     ...Array.from(candidates, (name) => untouched(name, 'unknown', message('stop.unclassified', { name }))),
   ].sort(worstFirst);
   return { answer: clusters[0]?.answer ?? 'yes', nodes: [...nodes], hosts, clusters, restsOn: [...restsOn] };

@@ -58,6 +58,25 @@ export interface Selected {
   readonly hosts: string[];
 }
 
+/**
+ * Takes the name of a Kubernetes node for a host, also if it was given as a node, and if no member runs there.
+ * @returns the selection of what is monitored, and the Kubernetes nodes in it
+ */
+export const withKubernetesNodes = (
+  locations: Locations,
+  selection: NodeSelection,
+  kubernetesNodes: readonly string[],
+): { readonly known: NodeSelection; readonly drained: readonly string[] } => {
+  if (kubernetesNodes.length === 0) return { known: selection, drained: [] };
+  const has = (kind: SelectorKind, name: string): boolean =>
+    locations.values().some((each) => namesOf(each, kind).includes(name));
+  const isHost = (name: string): boolean => kubernetesNodes.includes(name) && !has('node', name);
+  const hosts = [...selection.host.map((name) => name.toLowerCase()), ...selection.node.filter(isHost)];
+  const drained = hosts.filter((name) => kubernetesNodes.includes(name));
+  const host = hosts.filter((name) => !drained.includes(name) || has('host', name));
+  return { known: { ...selection, host, node: selection.node.filter((name) => !isHost(name)) }, drained };
+};
+
 /** @throws `not-found` if a name matches nothing */
 export const select = (locations: Locations, selection: NodeSelection): Selected => {
   const [single = [], hosted = [], ...placed] = SELECTOR_KINDS.map((kind) =>

@@ -3,6 +3,7 @@ import type { AlertsConfig } from '#lib/alerting/config/config.ts';
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import type { EmbedBlocks } from '#lib/embeds/config/config.ts';
 import type { IngestBlocks } from '#lib/ingest/config/config.ts';
+import type { KubernetesConfig } from '#lib/kubernetes/config/keys.ts';
 import type { LogStorageConfig } from '#lib/logs/config/storage.ts';
 import type { SampleStorageConfig } from '#lib/metrics/config/storage.ts';
 import type { HubConfig } from '#lib/sites/config/keys.ts';
@@ -18,6 +19,7 @@ export interface Config extends AlertsConfig, NodesConfig, TitleBlocks, IngestBl
     readonly traces: TraceStorageConfig;
     readonly logs: LogStorageConfig;
   };
+  readonly kubernetes: KubernetesConfig | null;
   readonly hub: HubConfig | null;
   /** `storage.postgres`. It has secrets, while `storage` is shown. */
   readonly postgres: PostgresSettings | null;

@@ -14,6 +14,7 @@ import type { ConfigDocument, Reading } from '#lib/config/reading.ts';
 import { readNodeBlocks } from '#lib/detection/config/config.ts';
 import { readEmbedBlocks } from '#lib/embeds/config/config.ts';
 import { readIngestBlocks } from '#lib/ingest/config/config.ts';
+import { kubernetesConfig } from '#lib/kubernetes/config/keys.ts';
 import { logStorage } from '#lib/logs/config/storage.ts';
 import { readMetricBlocks } from '#lib/metrics/config/config.ts';
 import { globalKeys } from '#lib/metrics/config/keys.ts';
@@ -62,10 +63,11 @@ const assemble = (
     warnings.push(
       places(['self', 'external_url'], 'external_url has no effect, because --web.external-url replaces it'),
     );
+  const kubernetes = kubernetesConfig(root.kubernetes, file);
   const config: Config = {
     ...readMetricBlocks(root, root.read_from?.metrics ?? [], reading),
     ...readAlertBlocks(root, alertmanagerFile, reading),
-    ...readNodeBlocks(root, reading),
+    ...readNodeBlocks(root, reading, kubernetes !== null),
     ...readTitleBlocks(root, reading),
     ...readIngestBlocks(root, reading),
     ...readEmbedBlocks(root),
@@ -79,6 +81,7 @@ const assemble = (
     },
     postgres: readPostgres(root.storage?.postgres, root.unblocked_addresses ?? [], reading),
     unblockedAddresses: root.unblocked_addresses ?? [],
+    kubernetes,
     hub: hubConfig(root.hub, reading),
     auth: authConfig(root.auth, access),
     self: {

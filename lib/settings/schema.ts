@@ -5,6 +5,7 @@ import { alertKeys } from '#lib/alerting/config/keys.ts';
 import { nodeKeys } from '#lib/detection/config/keys.ts';
 import { embedKeys } from '#lib/embeds/config/keys.ts';
 import { ingestKeys } from '#lib/ingest/config/keys.ts';
+import { kubernetesKeys } from '#lib/kubernetes/config/keys.ts';
 import { logStorageKeys } from '#lib/logs/config/storage.ts';
 import { metricKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorageKeys } from '#lib/metrics/config/storage.ts';
@@ -41,6 +42,7 @@ export const rootKeys = z.strictObject({
       }),
     )
     .nullish(),
+  kubernetes: kubernetesKeys.nullish(),
   hub: hubKeys.nullish(),
   auth: authKeys.nullish(),
   self: z

@@ -154,7 +154,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
         ? {}
         : {
             findings: status.findings.map(
-              ({ extendedAt: _extendedAt, state: _state, limit: _limit, ...each }) => ({
+              ({ extendedAt: _extendedAt, state: _state, limit: _limit, pods: _pods, ...each }) => ({
                 ...each,
                 subjects: [...each.subjects],
                 since: iso(each.since),

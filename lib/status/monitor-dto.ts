@@ -1,6 +1,7 @@
 import type { ShownHeartbeatTarget } from '#lib/detection/api/snapshot.ts';
 import type { ShownMonitor } from '#lib/detection/api/state.ts';
 import { iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
+import { unreadIn } from '#lib/kubernetes/inventory.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import { visible } from '#lib/messages/visible.ts';
@@ -63,10 +64,11 @@ export const statusDto = (
   { at, isReady, monitor, data, troubles = [] }: Health,
   engine: Pick<
     StatusServices,
-    'config' | 'threads' | 'demo' | 'isHub' | 'monitorName' | 'naming' | 'version'
+    'config' | 'threads' | 'demo' | 'isHub' | 'kubernetes' | 'monitorName' | 'naming' | 'version'
   >,
   lang: Lang,
 ): StatusDto => {
+  const session = engine.kubernetes.session();
   const config = engine.config();
   return {
     at: iso(at),
@@ -101,6 +103,7 @@ export const statusDto = (
     // The Overview lists paused checks, which the page of the first start doesn't.
     configured: config.configured || Object.values(engine.naming().checks).some(({ node }) => node === null),
     isHub: engine.isHub(),
+    kubernetes: session && { unread: unreadIn(session.inventory()) },
     embed: { allowedOrigins: [...config.allowedOrigins], externalUrl: config.externalUrl },
     version: engine.version,
   };

@@ -96,6 +96,8 @@ export const StatusSchema = z.object({
   configured: z.boolean(),
   /** Whether sites were added that report here. */
   isHub: z.boolean(),
+  /** How many clusters were found there, but can't be read. Null: discovery on Kubernetes is off. */
+  kubernetes: z.object({ unread: z.number() }).nullable(),
   /** The settings that determine where panels can be embedded. */
   embed: z.object({ allowedOrigins: z.array(z.string()), externalUrl: z.string().nullable() }),
   version: z.string(),
@@ -138,7 +140,11 @@ export const ClusterRowSchema = z.object({
       .nullable(),
     /** What the verdict follows from, the deciding one first. Absent for times that an earlier release recorded. */
     findings: z
-      .array(FindingSchema.omit({ extendedAt: true, state: true, limit: true }).extend({ since: instant }))
+      .array(
+        FindingSchema.omit({ extendedAt: true, state: true, limit: true, pods: true }).extend({
+          since: instant,
+        }),
+      )
       .optional(),
   }),
   leader: z

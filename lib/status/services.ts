@@ -4,6 +4,7 @@ import type { DashboardServices } from '#lib/dashboards/api/services.ts';
 import type { DataFolderServices } from '#lib/data-folder/api/services.ts';
 import { runningServices } from '#lib/http/services.ts';
 import type { IngestServices } from '#lib/ingest/api/services.ts';
+import type { KubernetesServices } from '#lib/kubernetes/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
 import type { ReplicaServices } from '#lib/replicas/api/services.ts';
 import type { ThreadStatus } from '#lib/runtime/host.ts';
@@ -18,6 +19,7 @@ export interface StatusServices
     DashboardServices,
     DataFolderServices,
     IngestServices,
+    KubernetesServices,
     LogServices,
     ReplicaServices {
   readonly data: Remote<{ status(): DataStatus }>;

@@ -3,6 +3,7 @@ import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 import type { OwnSetting, SystemForm } from '#lib/model/targets/system-form.ts';
 
 import type { KeyChart } from './key-charts.ts';
+import type { OnKubernetes } from './pod-preset.ts';
 
 /** Everything that Quorate knows about one kind of system. */
 export interface System<Own extends string = never> extends Adapter<Own> {
@@ -15,6 +16,8 @@ export interface System<Own extends string = never> extends Adapter<Own> {
   readonly form?: Omit<SystemForm, 'settings'>;
   /** Alerting rules for this system, besides those for all. They are used while it is monitored. */
   readonly rules?: readonly BuiltinRule[];
+  /** Absent: its pods need the annotation for their port. */
+  readonly kubernetes?: OnKubernetes;
   /** The few charts that tell most about it. */
   readonly charts?: readonly KeyChart[];
 }

@@ -2,7 +2,7 @@ import type { UrlSettings } from '#lib/model/targets/target-url.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { AddedTarget } from './added-target.ts';
-import type { MissingAccess } from './missing-access.ts';
+import type { MissingAccess } from '#lib/model/targets/missing-access.ts';
 
 /** A way to monitor an address. */
 export interface MonitoringOption extends UrlSettings {

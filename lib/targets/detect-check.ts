@@ -7,7 +7,7 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import { probeOnce } from '#lib/systems/service/probe-once.ts';
 
 import type { AddressReport } from './address-report.ts';
-import { missingAccess } from './missing-access.ts';
+import { missingAccess } from '#lib/model/targets/missing-access.ts';
 
 const TIMEOUT_MS: Ms = 5000;
 

@@ -14,7 +14,7 @@ import type { Connector } from '#lib/runtime/network/connector.ts';
 import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import { missingAccess } from './missing-access.ts';
+import { missingAccess } from '#lib/model/targets/missing-access.ts';
 import { detectPrometheus } from './prometheus.ts';
 import type { SeenPrometheus } from './prometheus.ts';
 import type { DetectedSystem } from './detect-system.ts';

@@ -3,8 +3,8 @@ import { mostTelling } from '#lib/detection/service/telling-failure.ts';
 import type { SystemFailure } from '#lib/detection/service/telling-failure.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import { missingAccess } from './missing-access.ts';
-import type { MissingAccess } from './missing-access.ts';
+import { missingAccess } from '#lib/model/targets/missing-access.ts';
+import type { MissingAccess } from '#lib/model/targets/missing-access.ts';
 
 /** Why no system was detected at an address. Empty: there is no sign of one. */
 export interface Unread {

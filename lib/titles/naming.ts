@@ -2,6 +2,7 @@ import type { JobNode } from '#lib/detection/job-nodes.ts';
 import { qualifiedName } from '#lib/detection/plan-jobs.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import { hostNamed } from '#lib/model/clusters/place.ts';
+import type { MemberConfig } from '#lib/model/targets/target-group.ts';
 import type { Check, Naming, TitledKind } from '#lib/model/titles.ts';
 
 import type { HostNames } from './host-names.ts';
@@ -26,11 +27,12 @@ export const namingOf = (
   nodes: readonly JobNode[],
   paused: readonly PausedCheck[],
   hostNames: HostNames = new Map(),
+  members: readonly MemberConfig[] = [],
 ): Naming => {
   const titlesOf = (wanted: TitledKind): Map<string, string> =>
     new Map(given.flatMap(({ kind, id, title }) => (kind === wanted ? [[id, title]] : [])));
   const ofClusters = titlesOf('cluster');
-  const ofNodes = new Map<string, string>();
+  const ofNodes = new Map(members.flatMap(({ node, title }) => (title === undefined ? [] : [[node, title]])));
   const checks = new Map<string, Check>();
   for (const { id, job, isOnly, address, url } of nodes) {
     const title = ofClusters.get(job);

@@ -4,6 +4,7 @@ import { z } from 'zod';
 
 import type { JobNode } from '#lib/detection/job-nodes.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { MemberConfig } from '#lib/model/targets/target-group.ts';
 import { NO_NAMING, TITLED_KINDS, titleKey } from '#lib/model/titles.ts';
 import type { Naming, TitledKind } from '#lib/model/titles.ts';
 import type { Objects } from '#lib/storage/objects.ts';
@@ -21,12 +22,14 @@ interface TitlesOptions {
   readonly objects: Objects;
   readonly inFile: () => readonly GivenTitle[];
   readonly paused: () => readonly PausedCheck[];
+  /** The configured members of clusters. Those that are pods have a title. Absent: none has. */
+  readonly members?: () => readonly MemberConfig[];
   /** Is called after each change. */
   readonly onChange: () => void;
 }
 
 /** The titles from the file and from the UI. A stored one outlasts what it names, whose history still shows it. */
-export const openTitles = ({ objects, inFile, paused, onChange }: TitlesOptions) => {
+export const openTitles = ({ objects, inFile, paused, members, onChange }: TitlesOptions) => {
   const stored = objects.collection<GivenTitle>({
     name: 'title',
     schema: z.object({ kind: z.enum(TITLED_KINDS), id: z.string(), title: z.string() }),
@@ -36,7 +39,7 @@ export const openTitles = ({ objects, inFile, paused, onChange }: TitlesOptions)
   let hostNames: HostNames = new Map();
   let naming: Naming = NO_NAMING;
   const update = (): void => {
-    const next = namingOf([...stored.all(), ...inFile()], nodes, paused(), hostNames);
+    const next = namingOf([...stored.all(), ...inFile()], nodes, paused(), hostNames, members?.());
     if (isDeepStrictEqual(next, naming)) return;
     naming = next;
     onChange();

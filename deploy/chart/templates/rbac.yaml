@@ -18,6 +18,11 @@ rules:
   - { apiGroups: [''], resources: [namespaces], verbs: [list, watch] }
   - { apiGroups: [apps], resources: [replicasets], verbs: [list, watch] }
   - { apiGroups: [batch], resources: [jobs], verbs: [list, watch] }
+  # To tell a drain, a rollout or a scale-down from a failure. Events say why a volume can't be attached.
+  - { apiGroups: [apps], resources: [statefulsets, deployments], verbs: [list, watch] }
+  - { apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [list, watch] }
+  - { apiGroups: [core.strimzi.io], resources: [strimzipodsets], verbs: [list, watch] }
+  - { apiGroups: [''], resources: [events], verbs: [list] }
   {{- range .Values.rbac.extraRules }}
   - {{ toJson . }}
   {{- end }}

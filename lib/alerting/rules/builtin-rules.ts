@@ -72,8 +72,9 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'LeaderChurn',
     worse: 'quorate_cluster_has_leader == 0',
-    // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader.
-    expr: 'changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (quorate_cluster_restarted_leaders or 0 * quorate_cluster_leader_changes_total)',
+    // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader,
+    // and the monitor too, which then counts from 0.
+    expr: 'changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (max_over_time(quorate_cluster_restarted_leaders[10m]) or 0 * quorate_cluster_leader_changes_total)',
     severity: 'warning',
     summary: '{{ $labels.cluster }} changes leaders too often.',
     description:

@@ -19,6 +19,8 @@ export interface Reservation {
   readonly isForced: boolean;
   /** Its caller keeps the nodes reserved past the end, by renewing that. */
   readonly isHeld?: boolean | undefined;
+  /** Quorate began it, because Kubernetes stops a pod. */
+  readonly isAutomatic?: boolean | undefined;
   /** Somebody ended it, or its nodes were back after its end. Otherwise, it overruns from then on. */
   readonly isReleased: boolean;
 }
@@ -87,7 +89,7 @@ export const setBack = (silence: SilenceDraft, backMs: Ms, at: Ms): SilenceDraft
 
 /** Whether a maintenance is past its end, and its nodes aren't known to be back. */
 export const isOverdue = ({ reservation, endsAt }: SilenceDraft, at: Ms): boolean =>
-  reservation?.isReleased === false && at >= endsAt;
+  reservation?.isReleased === false && reservation.isAutomatic !== true && at >= endsAt;
 
 const secondsOf = (at: Ms): number => Math.floor(at / 1000);
 

@@ -30,6 +30,8 @@ export type Dependencies = ReadonlyMap<string, ClusterStatus | null>;
 export interface Facts {
   readonly cluster: ClusterState;
   readonly nodes: readonly PlainMember[];
+  /** Whether service discovery finds its nodes. */
+  readonly isDiscovered?: boolean | undefined;
   readonly liveness: (node: NodeId) => NodeLiveness;
   readonly unreadable: readonly Unreadable[];
   /** What its members report; null: they report nothing. */

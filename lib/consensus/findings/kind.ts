@@ -1,7 +1,7 @@
 import { message } from '#lib/messages/message.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
-import type { Effect, ShownFinding, StateMessages } from '#lib/model/clusters/finding.ts';
+import type { Effect, MemberPod, ShownFinding, StateMessages } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { NamedLimit } from '#lib/model/risks/limit.ts';
@@ -23,6 +23,7 @@ export interface Evidence {
   readonly dependency?: string;
   readonly state?: StateMessages;
   readonly limit?: NamedLimit;
+  readonly pods?: readonly MemberPod[];
   /** Wall clock. Absent: when it was first found. */
   readonly since?: Ms;
   /** In this case, it explains the verdict better than the causes that usually come before it. */
@@ -50,6 +51,7 @@ export interface StepParams {
   readonly command: string;
   readonly state?: StateMessages | undefined;
   readonly limit?: NamedLimit | undefined;
+  readonly pods?: readonly MemberPod[] | undefined;
 }
 
 /** Why a kind with an effect has no alert, or no next step. */
@@ -103,7 +105,7 @@ export interface Cause extends Declared {
   /** A diagnosis may tell what is behind it. */
   readonly isSymptom?: true;
   /** For direct evidence, which outranks all other causes: its sentence about any of its subjects. */
-  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count' | 'state' | 'limit'>) => Text;
+  readonly tell?: (subjects: Pick<StepParams, 'nodes' | 'count' | 'state' | 'limit' | 'pods'>) => Text;
   /** A restart doesn't cure it, so it stays the cause while the member is down. */
   readonly outlastsRestart?: true;
 }

@@ -27,12 +27,16 @@ export const isDirect = (finding: Pick<ShownFinding, 'kind'>): boolean => {
   return kind?.role === 'cause' && kind.tell !== undefined;
 };
 
-/** What direct evidence says about one member; null: the finding is no such evidence. */
+const podsOf = ({ pods, subjects }: ShownFinding): ShownFinding['pods'] =>
+  pods?.filter(({ node }) => subjects.includes(node));
+
+/** What direct evidence says about its only subject; null: the finding is no such evidence. */
 export const toldOf = (finding: ShownFinding, name: string): Text | null => {
   const kind = kindOf(finding);
+  const { state, limit } = finding;
   return (
     (kind?.role === 'cause'
-      ? kind.tell?.({ nodes: name, count: 1, state: finding.state, limit: finding.limit })
+      ? kind.tell?.({ nodes: name, count: 1, state, limit, pods: podsOf(finding) })
       : null) ?? null
   );
 };
@@ -80,6 +84,7 @@ export const nextStepFor = (
     command,
     state,
     limit,
+    pods: podsOf(finding),
   };
   if (withoutStop === undefined) return next(params);
   const otherwise = withoutStop(params);

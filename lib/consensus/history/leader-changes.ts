@@ -30,7 +30,7 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
       if (leader !== null && renames.has(leader)) leader = renames.get(leader) ?? null;
       if (wereSeeds && leader === null) wasKnown = false;
     },
-    /** A member's port is closed. */
+    /** A member's port is closed, or it is in maintenance. */
     stopped: (node: NodeId, at: Ms): void => void stoppedAt.set(node, at),
     /** Takes the events that led to a status. The leader that we find at first was elected at an unknown time. */
     follow: (drafts: readonly EventDraft[], status: ClusterStatus, now: Ms): EventDraft[] => {

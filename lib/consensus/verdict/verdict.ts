@@ -20,7 +20,18 @@ import { reasonOf, wordingOf } from './sentences.ts';
 const MAX_SUBJECTS = 10;
 
 const stored = (finding: Finding, facts: Facts): StoredFinding => {
-  const { kind, subjects = [], reason, domain, dependency, isPlanned, isEarlier, state, limit } = finding;
+  const {
+    kind,
+    subjects = [],
+    reason,
+    domain,
+    dependency,
+    isPlanned,
+    isEarlier,
+    state,
+    limit,
+    pods,
+  } = finding;
   const { topic } = KINDS[kind];
   const command = topic && facts.commands?.[topic];
   const extended = extendedAt(finding, facts);
@@ -39,6 +50,9 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     ...(command === undefined ? {} : { command }),
     ...(state === undefined ? {} : { state }),
     ...(limit === undefined ? {} : { limit }),
+    ...(pods === undefined
+      ? {}
+      : { pods: pods.filter(({ node }) => subjects.includes(node)).slice(0, MAX_SUBJECTS) }),
   };
 };
 

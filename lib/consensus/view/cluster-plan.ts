@@ -14,6 +14,8 @@ export interface ClusterPlan {
   readonly electionTimeoutMs: Ms;
   /** Whether `members` are only the seeds, for lack of a member list. Absent: false. */
   readonly areSeeds?: boolean;
+  /** It has no members until service discovery finds some. */
+  readonly awaitsDiscovery?: true;
   /** How long a sample counts as recent, if it is read from stored series. Absent: it is probed. */
   readonly seriesMs?: Ms;
   /** The ids of the clusters that it needs. They form no circle. */

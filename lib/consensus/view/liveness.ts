@@ -1,6 +1,7 @@
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import type { PodCause } from '#lib/model/clusters/pod.ts';
 import type { NamedLimit } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -14,6 +15,8 @@ export interface NodeLiveness {
   readonly isWitnessed?: boolean;
   /** Whether this monitor runs too slowly to have news of it. Absent: false. */
   readonly isDelayed?: boolean;
+  /** Whether only the other members know of it. Absent: false. */
+  readonly isOnlyListed?: boolean;
   /** Whether it is in maintenance. Absent: false. */
   readonly isMaintained?: boolean;
   /** Whether its process is known to have ended. Absent: no. */
@@ -27,6 +30,8 @@ export interface NodeLiveness {
   readonly failure?: CheckFailure | undefined;
   /** What it has run out of, whether or not it still works. */
   readonly reachedLimit?: NamedLimit | undefined;
+  /** What Kubernetes says about its pod. */
+  readonly pod?: PodCause | undefined;
   /** The worst reason why it is degraded or unstable. */
   readonly condition?: NodeCondition | undefined;
   /** When it was last heard from, if it is silent. */

@@ -55,6 +55,8 @@ export interface ViewMember {
   readonly address: string | null;
   /** Names that other members may use for it. */
   readonly names: readonly string[];
+  /** The same for a configured member, including addresses. */
+  readonly aliases?: readonly string[] | undefined;
 }
 
 export interface ViewOptions {

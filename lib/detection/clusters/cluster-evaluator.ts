@@ -37,6 +37,7 @@ export const createClusterEvaluator = (
   isReadProven: (cluster: string, node: NodeId) => boolean = () => true,
   plannedLeaderOf: (cluster: string) => NodeId | null = () => null,
   reachedLimitOf: (node: NodeId) => NodeLiveness['reachedLimit'] = () => undefined,
+  podCauseOf: (node: NodeId) => NodeLiveness['pod'] = () => undefined,
 ) => {
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
@@ -97,7 +98,7 @@ export const createClusterEvaluator = (
         const seen = seriesLiveness(group, node, entry?.decision.state === 'down' ? downMs : null, at.mono);
         return { ...seen, isMaintained, reachedLimit };
       }
-      if (entry === undefined) return { state: 'unknown', withheld: false };
+      if (entry === undefined) return { state: 'unknown', withheld: false, isOnlyListed: true };
       const { state, flags, failure, conditions } = entry.decision;
       const condition = isMaintained ? undefined : conditions?.[0];
       const withheld = flags.includes('withheld');
@@ -122,6 +123,7 @@ export const createClusterEvaluator = (
         isDelayed: failure?.kind === 'delayed',
         isMaintained,
         reachedLimit,
+        pod: podCauseOf(node),
         accepts: entry.runtime.last()?.accepted,
         closes: entry.runtime.last()?.outcome === 'reset',
         isHostDown: () => isHostDown(output.projection().nodes, node),

@@ -116,12 +116,14 @@ const exemptionsOf = (
   return takesSetting(system, 'exempt_topics') && exemptTopics.length > 0 ? { exemptTopics } : {};
 };
 
-const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
+const clusterConfigs = (root: Root, reading: Reading, findsPods: boolean): NodeBlocks['clusters'] =>
   (root.clusters ?? []).map((cluster, index) => {
     const { problems, places, access } = reading;
     const relabel = cluster.relabel_configs;
     const discoveries = discoveriesOf(cluster, ['clusters', index], relabel.length === 0, reading);
-    seedProblems(cluster, index, discoveries.length > 0, reading);
+    const hasAddresses = discoveries.length > 0 || (cluster.seeds ?? cluster.members) !== undefined;
+    const isOnPods = findsPods && !hasAddresses && relabel.length === 0 && cluster.name.includes('.');
+    if (!isOnPods) seedProblems(cluster, index, discoveries.length > 0, reading);
     const seen = new Set<string>();
     const members = (cluster.members ?? []).map((member, at) => {
       const node = toNodeId(member.node ?? member.address);
@@ -163,6 +165,7 @@ const clusterConfigs = (root: Root, reading: Reading): NodeBlocks['clusters'] =>
           }),
       seeds: cluster.seeds ?? [],
       members,
+      ...(isOnPods && { isOnPods }),
       electionTimeoutMs: cluster.election_timeout ?? null,
       ...(discoveries.length === 0 ? {} : { discovery: { discoveries, relabel } }),
     };
@@ -230,10 +233,15 @@ const heartbeatJobs = (root: Root, reading: Reading): NodeBlocks['heartbeats'] =
     };
   });
 
-export const readNodeBlocks = (root: z.infer<typeof nodeKeys>, reading: Reading): NodeBlocks => {
+/** @param findsPods whether discovery on Kubernetes is on, which gives a cluster named `NAMESPACE.NAME` its members */
+export const readNodeBlocks = (
+  root: z.infer<typeof nodeKeys>,
+  reading: Reading,
+  findsPods = false,
+): NodeBlocks => {
   const detection = root.detection ?? detectionKeys.parse({});
   return {
-    clusters: clusterConfigs(root, reading),
+    clusters: clusterConfigs(root, reading, findsPods),
     heartbeats: heartbeatJobs(root, reading),
     detection: {
       budget: detection.budget,

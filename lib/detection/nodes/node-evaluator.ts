@@ -245,6 +245,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       phi: level,
       downLimit: runtime.downLimit(),
       accepts: runtime.last()?.accepted,
+      isGone: runtime.isGone(),
     });
     if (transition === null) return;
     output.emit([transition]);

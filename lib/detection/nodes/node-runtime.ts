@@ -3,6 +3,7 @@ import { message } from '#lib/messages/message.ts';
 import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { SilenceLimits } from '#lib/model/clusters/silence-limits.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
+import { NO_POD } from '#lib/model/targets/probe.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
@@ -379,6 +380,11 @@ export class NodeRuntime {
     return this.#probes.last();
   }
 
+  /** Whether its pod has no address, so that nothing was asked. */
+  isGone(): boolean {
+    return this.last()?.error === NO_POD;
+  }
+
   /** The last probes, oldest first. */
   recent(): readonly ProbeRecord[] {
     return this.#probes.all();
@@ -510,7 +516,8 @@ export class NodeRuntime {
     const level = this.phi(at);
     const failure = this.#failure(at);
     if (failure !== undefined) return message('check.reason', { ...failure });
-    if (this.#isCrashed || this.#isCrashTolerated) return message('suspicion.crashed');
+    if (this.#isCrashed || this.#isCrashTolerated)
+      return message(this.isGone() ? 'suspicion.gone' : 'suspicion.crashed');
     if (silentMs === null || level === null) return message('suspicion.never');
     return withheld ? message('suspicion.withheld', { silentMs }) : this.#suspicion.explain(silentMs, level);
   }

@@ -16,6 +16,8 @@ export interface Moment {
   readonly downLimit: number;
   /** Whether its host accepts connections, if its last probe timed out. Absent: unknown. */
   readonly accepts?: boolean | undefined;
+  /** Whether its pod has no address. Absent: false. */
+  readonly isGone?: boolean;
 }
 
 const EVENT: Readonly<Record<NodeState, readonly [EventKind, Severity]>> = {
@@ -46,9 +48,13 @@ const draft = (
   before: Decision,
   after: Decision,
   node: string,
-  silentMs: Ms,
+  { silentMs, isGone = false }: Moment,
 ): readonly [EventKind, Severity, Text] => {
   const { state, failure } = after;
+  const down = (): Text =>
+    isGone
+      ? message('node.down.gone', { node })
+      : message(`node.down.${after.certainty.kind}`, { node, silentMs });
   if (failure !== undefined && (state !== before.state || failure.error !== before.failure?.error)) {
     const [kind, severity] = state === before.state ? EVENT.unknown : EVENT[state];
     if (failure.kind === 'delayed') return [kind, severity, message('node.delayed', { node })];
@@ -57,8 +63,7 @@ const draft = (
   }
   if (after.state !== before.state) {
     const [kind, severity] = EVENT[after.state];
-    if (after.state === 'down')
-      return [kind, severity, message(`node.down.${after.certainty.kind}`, { node, silentMs })];
+    if (after.state === 'down') return [kind, severity, down()];
     if (state === 'unknown') return [kind, severity, message('why.unreadable', { nodes: node })];
     if (after.state === 'up' && before.state === 'suspect')
       return ['node.cleared', 'info', message('node.cleared', { node })];
@@ -66,9 +71,9 @@ const draft = (
   }
   // A probe has shown why the node is silent.
   if (after.state === 'down' && after.certainty.kind === 'certain' && before.certainty.kind === 'inferred')
-    return ['node.flag', 'info', message('node.down.certain', { node })];
+    return ['node.flag', 'info', down()];
   if (state === 'down' && failure === undefined && before.failure !== undefined)
-    return ['node.flag', 'info', message(`node.down.${after.certainty.kind}`, { node, silentMs })];
+    return ['node.flag', 'info', down()];
   const condition = conditionDraft(before, after, node);
   if (condition !== null) return condition;
   if (after.flags.includes('withheld') && !before.flags.includes('withheld'))
@@ -102,7 +107,7 @@ export const nodeTransition = (
     after.flags.join() === before.flags.join()
   )
     return null;
-  const [kind, severity, title] = draft(before, after, plan.name, moment.silentMs);
+  const [kind, severity, title] = draft(before, after, plan.name, moment);
   return {
     kind,
     severity: isMaintained(after) ? 'info' : severity,

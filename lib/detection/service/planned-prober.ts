@@ -2,13 +2,14 @@ import { maskQuery } from '#lib/model/rights/secret.ts';
 import { isPortCheck } from '#lib/model/targets/probe-target.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import { NO_POD } from '#lib/model/targets/probe.ts';
 import { CheckProber, RENEW_MS } from '#lib/probes/check-prober.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
 import type { Greeter } from '#lib/probes/greetings/greeter.ts';
 import { countsConnections } from '#lib/probes/greetings/greeting.ts';
 import { WrongPortGuard } from '#lib/probes/greetings/wrong-port.ts';
 import { HostConfirmation, withConfirmation } from '#lib/probes/host-confirmation.ts';
-import { provisionalTimeout } from '#lib/probes/probe-result.ts';
+import { ENDED_FLIGHT, provisionalTimeout, repeatedFailure } from '#lib/probes/probe-result.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import { createProber, createQueuedProber } from '#lib/systems/service/probers.ts';
 import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
@@ -17,7 +18,7 @@ import { socketOf } from '#lib/systems/service/socket-of.ts';
 export interface PlannedProberOptions extends ProberOptions {
   readonly spec: Pick<
     ProbeSpec,
-    'key' | 'reads' | 'endpoint' | 'url' | 'deadlineMs' | 'queue' | 'intervalMs' | 'timeoutMs'
+    'key' | 'reads' | 'endpoint' | 'url' | 'deadlineMs' | 'queue' | 'intervalMs' | 'timeoutMs' | 'isGone'
   >;
   /** Its position in the plan, which spreads new connections evenly over time. */
   readonly index: number;
@@ -96,8 +97,18 @@ const protocolOf = (target: ProbeTarget): string => {
   return endpoints.find((endpoint) => 'protocol' in endpoint)?.protocol ?? target.kind;
 };
 
+/** Sends nothing, and reports what Kubernetes knows: no process listens there. */
+const goneProber = ({ clock }: ProberOptions): Prober => ({
+  probe: (_fresh, done) => {
+    queueMicrotask(() => done({ ...repeatedFailure(clock, NO_POD, null), outcome: 'refused' }));
+    return ENDED_FLIGHT;
+  },
+  close: () => undefined,
+});
+
 /** Creates the prober of an endpoint in the plan. One that feeds the failure detector gathers more evidence. */
 export const createPlannedProber = (target: ProbeTarget, options: PlannedProberOptions): Prober => {
+  if (options.spec.isGone === true) return goneProber(options);
   const prober = createUnguarded(target, options);
   const server = isPortCheck(target) ? null : serverOf(target, options);
   if (server === null) return prober;

@@ -2,6 +2,7 @@ import type { GroupsPage, GroupsQuery } from '#lib/consensus/view/partitions/rep
 import type { HeartbeatTarget, LiveChanges, NodeDetail } from '#lib/detection/live.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Platform } from '#lib/model/clusters/pod.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -49,6 +50,7 @@ export interface WatchControl {
     found: readonly (readonly [string, readonly TargetGroup[]])[],
     isEdited?: boolean,
   ): void;
+  followPlatform(platform: Platform): void;
   /** For the end of a replica's term; null: nothing was monitored yet. */
   observations(): Observations | null;
   metrics(): Promise<string>;

@@ -103,6 +103,8 @@ const inferredFor = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatu
   if (diagnosis === null || first === undefined || !isDirect(first)) return diagnosis;
   const isTold = (id: NodeId): boolean => {
     const node = nodeOf(id);
+    // Kubernetes knows more than a closed port tells.
+    if (causesIn(cluster).some(({ pods }) => pods?.some((each) => each.node === id))) return true;
     const isGone = node?.state === 'down' && node.failure === undefined;
     return node === undefined || (!isGone && (first.subjects.length === 0 || first.subjects.includes(id)));
   };

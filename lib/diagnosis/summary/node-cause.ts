@@ -89,8 +89,8 @@ const directCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): Caus
   const { id, name } = node;
   for (const cluster of clusters)
     for (const finding of findingsIn(cluster)) {
-      const told = finding.subjects.includes(id) ? toldOf(finding, name) : null;
       const own = { ...finding, subjects: [id], moreSubjects: 0 };
+      const told = finding.subjects.includes(id) ? toldOf(own, name) : null;
       if (told === null) continue;
       const quotes = quotesOf(
         cluster.members.filter((each) => each.node === id),

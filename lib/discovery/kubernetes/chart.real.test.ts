@@ -11,13 +11,14 @@ import { parse } from 'yaml';
 import { startApi, TOKEN } from '#bench/harness/kubernetes/api-server.ts';
 import { skipWithout } from '#bench/harness/program.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { OWNER_KINDS } from '#lib/kubernetes/owners.ts';
 import { ROOT, VERSION } from '#lib/runtime/installation.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 
 import { createDiscoveries } from '../discoveries.ts';
 import type { DiscoveryConfig } from '../discovery.ts';
 import { objectsFor } from './attached-metadata.ts';
-import { RESOURCES } from './objects.ts';
+import { RESOURCES } from './resources.ts';
 import { ROLES } from './targets.ts';
 import type { KubernetesRole } from './targets.ts';
 
@@ -99,7 +100,8 @@ test('the chart grants exactly what discovery reads', { skip: skipWithout('helm'
     .flatMap((role) => [...ROLES[role].reads, ...objectsFor(role, ATTACHED)])
     .map((name) => RESOURCES[name])
     .map(({ group, plural }) => `list,watch ${/^apis\/(.*)\//.exec(group)?.[1] ?? ''}/${plural}`);
-  assert.deepEqual(new Set(granted), new Set(needed));
+  const owners = OWNER_KINDS.map(({ group, plural }) => `list,watch ${group}/${plural}`);
+  assert.deepEqual(new Set(granted), new Set([...needed, ...owners, 'list /events']));
 });
 
 test(
@@ -127,6 +129,7 @@ test(
 
     assert.deepEqual(parse((await core.readNamespacedConfigMap(ours)).data?.['quorate.yml'] ?? ''), {
       ...VALUES.config,
+      kubernetes: { enabled: true, namespaces: [] },
       self: { external_url: 'https://ops.example/quorate' },
     });
     assert.equal(atob((await core.readNamespacedSecret(ours)).data?.password ?? ''), VALUES.secrets.password);

@@ -23,6 +23,7 @@ import type { OpenApi } from '#lib/http/openapi.ts';
 import { route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import { incidentRoutes } from '#lib/incidents/api/routes.ts';
+import { kubernetesRoutes } from '#lib/kubernetes/api/routes.ts';
 import { riskRoutes } from '#lib/risks/api/routes.ts';
 import { infrastructureRoutes } from '#lib/infrastructure/api/routes.ts';
 import { pushRoutes } from '#lib/ingest/api/routes.ts';
@@ -75,6 +76,7 @@ const pageRoutes = [
   ...riskRoutes,
   ...eventRoutes,
   ...targetRoutes,
+  ...kubernetesRoutes,
   ...titleRoutes,
   ...pushStatusRoutes,
   ...heartbeatRoutes,

@@ -492,6 +492,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     tokens: { list: () => [token], create: async () => ({ token, secret: 'x' }), revoke: async () => undefined },
   },
   isHub: () => false,
+  kubernetes: { session: () => null },
   uplink: () => null,
   hub: {
     list: () => [],
@@ -698,6 +699,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
  gateway: { respond: () => false, upgrade: () => false } },
   data: {
     leftovers: async () => ({ unstored: {}, recent: {} }),
+    followPods: async () => undefined,
     setNaming: async () => undefined,
     rejectedRuleFiles: () => Promise.resolve([]),
     reach: async () => ({ up: 0, down: 0, roundMs: 0 }),
@@ -733,7 +735,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     }),
     push: async (beats) => ({ accepted: beats.length, rejected: [] }),
   },
-  watch: { observations: async () => null, record: async () => undefined, configure: async () => undefined, metrics: async () => '' },
+  watch: { followPlatform: async () => undefined, observations: async () => null, record: async () => undefined, configure: async () => undefined, metrics: async () => '' },
   history: {
     lastEventId: async () => '1',
     readEvents: async () => ({ events: [], next: null }),

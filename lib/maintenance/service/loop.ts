@@ -6,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { repeat } from '#lib/runtime/clock.ts';
 import { taskFailed } from '#lib/runtime/task-failures.ts';
 
+import type { PodChanges } from './pod-changes.ts';
 import { maintainedNow } from './reservations.ts';
 import type { ReservationsOptions } from './reservations.ts';
 
@@ -22,6 +23,7 @@ const seriesOf = ({ id, title = '' }: Silence): Labels => ({
 /** Flags the nodes in maintenance, and follows maintenances past their end until their nodes are back. */
 export const runMaintenance = (
   options: ReservationsOptions,
+  podChanges: PodChanges,
   appender: Appender,
   signal: AbortSignal,
 ): Promise<void> => {
@@ -53,7 +55,10 @@ export const runMaintenance = (
     const stale = written.filter(({ id }) => overdue.every((each) => each.id !== id)).map(seriesOf);
     if (stale.length > 0) appender.append({ at: clock.wall(), values: [], stale });
     written = overdue;
-    for (const result of await Promise.allSettled([flag(), ...overdue.map(follow)]))
+    for (const result of await Promise.allSettled([
+      podChanges.follow().finally(flag),
+      ...overdue.map(follow),
+    ]))
       if (result.status === 'rejected' && !signal.aborted)
         taskFailed('following maintenances', result.reason);
   });

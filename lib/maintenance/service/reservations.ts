@@ -59,7 +59,7 @@ export interface ReservationsOptions {
 }
 
 /** Shows a selection among the silences. */
-const matcherOf = (selection: NodeSelection, nodes: readonly NodeId[]): LabelMatcher => {
+export const matcherOf = (selection: NodeSelection, nodes: readonly NodeId[]): LabelMatcher => {
   const [kind = 'node', other] = SELECTOR_KINDS.filter((each) => selection[each].length > 0);
   const name = other === undefined ? kind : 'node';
   const values = name === 'node' ? nodes : selection[name];

@@ -2,6 +2,7 @@ import type { NamedLimit } from '../risks/limit.ts';
 import type { Text } from '../text.ts';
 import type { Ms } from '../time.ts';
 import type { Level, NodeId } from './node.ts';
+import type { PodCause } from './pod.ts';
 import { isRefusalReason } from './write-refusal.ts';
 import type { Refusal } from './write-refusal.ts';
 
@@ -58,6 +59,12 @@ export interface StoredFinding {
   readonly state?: StateMessages | undefined;
   /** What its subjects have run out of. */
   readonly limit?: NamedLimit | undefined;
+  /** What Kubernetes says about its subjects. */
+  readonly pods?: readonly MemberPod[] | undefined;
+}
+
+export interface MemberPod extends PodCause {
+  readonly node: NodeId;
 }
 
 /** The codes of the messages for a state that members report. See `MemberState`. */

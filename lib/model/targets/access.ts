@@ -9,6 +9,8 @@ export interface Access {
   readonly http?: HttpOptions;
   /** How to log in to Kafka. Absent: by what the node offers. */
   readonly saslMechanism?: SaslMechanism;
+  /** The only IP addresses to connect to, for a client that follows what a server advertises. Absent: any. */
+  readonly allowedHosts?: readonly string[];
   /** The database to log in to. Absent: the system's default. */
   readonly database?: string;
 }

@@ -19,7 +19,7 @@ const NOT_IN_HOST = /[\s/?#@\\%]/;
 
 const urlOf = (text: string): URL | null => URL.parse(`http://${text}`);
 
-const isHostPort = (text: string): text is HostPort =>
+export const isHostPort = (text: string): text is HostPort =>
   !NOT_IN_HOST.test(text) && !text.endsWith(':') && (urlOf(text)?.hostname ?? '') !== '';
 
 /** Whether a text has the scheme of a ping. */

@@ -76,6 +76,8 @@ export interface ProbeSpec {
   readonly isShared?: true;
   /** A quick response also counts as one of the liveness probe, which then needs to be sent only now and then. */
   readonly isHeartbeatToo?: true;
+  /** Nothing runs at its address, so it counts as refused without being sent. */
+  readonly isGone?: true;
   /** For the check of a heartbeat job: how long a request may go on beside later ones, counted from its start. */
   readonly deadlineMs?: Ms;
 }
@@ -83,3 +85,6 @@ export interface ProbeSpec {
 /** Whether a response says that the endpoint doesn't exist. */
 export const isAbsent = ({ status }: ProbeAnswer): boolean =>
   status === 404 || status === 405 || status === 501;
+
+/** The error of a probe that wasn't sent because of `isGone`. */
+export const NO_POD = 'its pod isn’t running';

@@ -13,7 +13,13 @@ export interface MemberConfig {
   readonly host: string | null;
   readonly rack?: string | undefined;
   /** Service discovery has listed it, but no longer does. */
-  readonly isUndiscovered?: true;
+  readonly isUndiscovered?: true | undefined;
+  /** What pages call it. Absent: its id. */
+  readonly title?: string | undefined;
+  /** Names and addresses by which the other members may know it. */
+  readonly aliases?: readonly string[] | undefined;
+  /** Its pod has no address, and another one may have the last. So nothing is sent there. */
+  readonly isGone?: true | undefined;
 }
 
 /** Of a Kubernetes node: `true`, `false` or `unknown`. */

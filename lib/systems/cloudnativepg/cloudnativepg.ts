@@ -13,6 +13,7 @@ import type { StandbyField } from '../postgresql/standby.ts';
 import { DEFAULT_PORT, timelineOf } from '../postgresql/status.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { STATES } from './states.ts';
 import { statusIn } from './status.ts';
 import type { Status } from './status.ts';
@@ -156,7 +157,8 @@ const besidePrimary: NonNullable<Adapter['statesBeside']> = (own, primary) => {
 export const cloudnativepg: System = {
   id: 'cloudnativepg',
   name: 'CloudNativePG',
-  tried: null,
+  tried: 'CloudNativePG 1.31',
+  kubernetes: KUBERNETES,
   settings: ['postgresql'],
   charts: [LOG_BYTES, LAG_BYTES, SLOTS],
   protocol: 'primary-backup',

@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { stats, STATS_PATH, watermarks, WATERMARKS_PATH } from './limits.ts';
 import { master, MASTER_PATH } from './master.ts';
 import { allowedShards, blocks, BLOCKS_PATH, settings, SETTINGS_PATH, shardLimit } from './refusals.ts';
@@ -70,6 +71,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
   id: 'elasticsearch',
   name: 'OpenSearch or Elasticsearch',
   tried: 'OpenSearch 3.5, Elasticsearch 9.2',
+  kubernetes: KUBERNETES,
   charts: [gauge('chart.health', 'quorate_elasticsearch_health_status'), MARGIN],
   rules,
   protocol: 'raft',

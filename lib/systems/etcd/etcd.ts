@@ -6,6 +6,7 @@ import type { Histogram } from '#lib/model/clusters/reading.ts';
 import { gauge, perSecond, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { DB_SIZE, limits, QUOTA } from './limits.ts';
 import { rules } from './rules.ts';
 import { METRICS_STATES, STATUS_STATES } from './states.ts';
@@ -121,6 +122,7 @@ export const etcd: System = {
   id: 'etcd',
   name: 'etcd',
   tried: 'etcd 3.4, 3.5, 3.6, 3.7',
+  kubernetes: KUBERNETES,
   form: { servesMetrics: true },
   charts: [
     gauge('chart.db-size', 'quorate_etcd_db_size_bytes', {

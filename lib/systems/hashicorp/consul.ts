@@ -2,6 +2,7 @@ import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { agentRules, configurationRules } from './agent.ts';
+import { CONSUL_PODS } from './kubernetes.ts';
 import { consulRules } from './rules.ts';
 
 /** With the default `raft_multiplier`. */
@@ -12,6 +13,7 @@ export const consul: System = {
   id: 'consul',
   name: 'Consul',
   tried: 'Consul 1.7',
+  kubernetes: CONSUL_PODS,
   charts: [
     COMMITS,
     LAG,

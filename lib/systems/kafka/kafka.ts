@@ -5,6 +5,7 @@ import type { FieldValue, GroupSeen } from '#lib/model/clusters/reading.ts';
 import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { rules } from './rules.ts';
 import { BROKER_STATES } from './states.ts';
 
@@ -104,6 +105,7 @@ export const kafka: System = {
   id: 'kafka',
   name: 'Kafka',
   tried: 'Kafka 3.9, 4.1, 4.4',
+  kubernetes: KUBERNETES,
   settings: ['sasl_mechanism', 'exempt_topics'],
   charts: [UNDER_REPLICATED, LEADERLESS, CONSUMER_LAG],
   rules,

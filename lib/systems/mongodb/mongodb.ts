@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { lag, usage } from './limits.ts';
 import { rules } from './rules.ts';
 import { lastErrorIn, LOCK_STATES, STATUS_STATES } from './states.ts';
@@ -126,6 +127,7 @@ export const mongodb: System = {
   id: 'mongodb',
   name: 'MongoDB',
   tried: 'MongoDB 8.3',
+  kubernetes: KUBERNETES,
   charts: [
     {
       title: 'chart.lag',

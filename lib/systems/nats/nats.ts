@@ -6,6 +6,7 @@ import { hostOf } from '#lib/model/targets/host-port.ts';
 import { gauge, rate, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { losses } from './losses.ts';
 import { rules } from './rules.ts';
 import { HEALTH_STATES, OFF, RAFT_STATES, VARZ_STATES } from './states.ts';
@@ -205,6 +206,7 @@ export const nats: System = {
   id: 'nats',
   name: 'NATS JetStream',
   tried: 'NATS 2.9, 2.11, 2.15',
+  kubernetes: KUBERNETES,
   settings: ['nats'],
   charts: [
     gauge('chart.storage', 'quorate_nats_jetstream_storage_bytes', {

@@ -4,6 +4,7 @@ import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import {
   clientAddressesIn,
   hasHungLoop,
@@ -213,6 +214,7 @@ export const patroni: System = {
   id: 'patroni',
   name: 'Patroni',
   tried: 'Patroni 3.0, 4.1',
+  kubernetes: KUBERNETES,
   settings: ['postgresql'],
   form: { servesMetrics: true, needsStore: true },
   charts: [LOG_BYTES, LAG_BYTES],

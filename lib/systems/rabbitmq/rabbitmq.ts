@@ -6,6 +6,7 @@ import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { nodesAmong } from './members.ts';
 import { declaredIn, hasTemporaryQueues, QUEUE_COLUMNS, queuesIn } from './queues.ts';
 import { rules } from './rules.ts';
@@ -124,6 +125,7 @@ export const rabbitmq: System = {
   id: 'rabbitmq',
   name: 'RabbitMQ',
   tried: 'RabbitMQ 3.10, 4.2',
+  kubernetes: KUBERNETES,
   form: { servesMetrics: true },
   charts: [
     gauge('chart.files', 'quorate_rabbitmq_open_file_descriptors', {

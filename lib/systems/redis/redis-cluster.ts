@@ -9,6 +9,7 @@ import type { System } from '../system.ts';
 import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
 import type { ClusterNode } from './cluster-nodes.ts';
 import { connections } from './connections.ts';
+import { AS_CLUSTER } from './kubernetes.ts';
 import { limits } from './limits.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { login, REJECTED } from './redis.ts';
@@ -81,6 +82,7 @@ export const redisCluster: System = {
   id: 'redis-cluster',
   name: 'Redis Cluster',
   tried: 'Redis 7.0, 8.8, Valkey 9.1',
+  kubernetes: AS_CLUSTER,
   form: { isNamedAsIs: true },
   charts: [
     gauge('chart.memory', 'quorate_redis_memory_used_bytes', {

@@ -4,6 +4,7 @@ import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { connections } from './connections.ts';
+import { WITH_SENTINEL } from './kubernetes.ts';
 import { limits } from './limits.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { rules } from './rules.ts';
@@ -135,6 +136,7 @@ export const redis: System = {
   id: 'redis',
   name: 'Redis',
   tried: 'Redis 7.0, 8.8, Valkey 9.1',
+  kubernetes: WITH_SENTINEL,
   form: { isNamedAsIs: true },
   charts: [
     gauge('chart.memory', 'quorate_redis_memory_used_bytes', {

@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { rules } from './rules.ts';
 import { HEALTH_STATES, SEAL_STATES } from './states.ts';
 
@@ -103,6 +104,7 @@ export const vault: System = {
   id: 'vault',
   name: 'Vault',
   tried: 'Vault 1.21, 2.0',
+  kubernetes: KUBERNETES,
   form: { needsStore: true },
   charts: [gauge('chart.sealed', 'quorate_vault_sealed'), COMMITS, LAG],
   rules,

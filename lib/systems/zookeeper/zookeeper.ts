@@ -6,6 +6,7 @@ import { isMembers } from '#lib/model/clusters/reading.ts';
 import { gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
+import { KUBERNETES } from './kubernetes.ts';
 import { numberOf, syncing, waiting } from './progress.ts';
 import { rules } from './rules.ts';
 import { MONITOR_STATES, SRVR_STATES } from './states.ts';
@@ -187,6 +188,7 @@ export const zookeeper: System = {
   id: 'zookeeper',
   name: 'ZooKeeper',
   tried: 'ZooKeeper 3.8, 3.9',
+  kubernetes: KUBERNETES,
   charts: [
     gauge('chart.outstanding', 'quorate_zookeeper_outstanding_requests'),
     LAG,

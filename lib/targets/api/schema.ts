@@ -8,7 +8,7 @@ import { systemForm } from '#lib/model/targets/system-form.ts';
 import { checkSettings } from '../check-settings.ts';
 import { enteredCredentials } from '../credentials.ts';
 import { TARGET_KINDS } from '../kinds.ts';
-import { MISSING } from '../missing-access.ts';
+import { MISSING } from '#lib/model/targets/missing-access.ts';
 import { sensitivitySettings } from '../sensitivity-settings.ts';
 import { clientCheckSettings } from '../client-check-settings.ts';
 

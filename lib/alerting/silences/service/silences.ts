@@ -79,6 +79,9 @@ const MARK_MS = 1000;
 /** Including expired ones. Lists and starts show all of them. */
 const MAX_SILENCES = 10_000;
 
+/** Each replaced pod has a maintenance, and they mustn't use up that number. */
+const AUTOMATIC_RETENTION_MS: Ms = 900_000;
+
 const editEvent = (change: 'created' | 'edited' | 'expired', id: string, draft: SilenceDraft): EventDraft => {
   const matchers = draft.matchers.map(matcherText).join(', ');
   const until = new Date(draft.endsAt).toISOString();
@@ -111,7 +114,8 @@ const checkSpan = ({ startsAt, endsAt }: SilenceDraft, at: Ms): void => {
 };
 
 const isOld = ({ draft }: Version<SilenceDraft>, at: Ms): boolean =>
-  draft.endsAt + SILENCE_RETENTION_MS <= retentionTime(at) && !isOverdue(draft, at);
+  draft.endsAt + (draft.reservation?.isAutomatic === true ? AUTOMATIC_RETENTION_MS : SILENCE_RETENTION_MS) <=
+    retentionTime(at) && !isOverdue(draft, at);
 
 const selectedBy = (
   matchers: readonly LabelMatcher[],

@@ -10,6 +10,8 @@ import { membersIn, pausedNodes } from '../nodes.ts';
 const turnsAway = ({ withheld, failure, closes }: NodeLiveness): boolean =>
   withheld && (failure?.kind === 'answer' || closes === true);
 
+const ONLY_LISTED = { meaning: 'why.only-listed', remedy: 'next.only-listed' } as const;
+
 /** Causes that the failure detector finds. */
 export const ABSENCES = {
   'turned-away': cause({
@@ -115,12 +117,22 @@ export const ABSENCES = {
   unheard: cause({
     meaning: 'A member has never been heard from.',
     effect: 'weakens',
-    find: (facts) => about([...new Set(membersIn(facts, 'unknown')).difference(new Set(pausedNodes(facts)))]),
-    why: failingReason('unheard'),
-    past: { 'why.unheard': 'past.unheard' },
+    find: (facts) => {
+      const subjects = [...new Set(membersIn(facts, 'unknown')).difference(new Set(pausedNodes(facts)))];
+      const isOnlyListed = subjects.every((node) => facts.liveness(node).isOnlyListed === true);
+      return subjects.length > 0 && { subjects, ...(isOnlyListed && { state: ONLY_LISTED }) };
+    },
+    why: (facts, evidence) =>
+      evidence.state === undefined
+        ? failingReason('unheard')(facts, evidence)
+        : message(ONLY_LISTED.meaning, { nodes: evidence.nodes }),
+    past: { 'why.unheard': 'past.unheard', 'why.only-listed': 'past.unheard' },
     isSymptom: true,
     canBePlanned: true,
     alerts: [MEMBER_UNREADABLE],
-    next: ({ nodes, system }) => message(system === 'heartbeats' ? 'next.address' : 'next.unread', { nodes }),
+    next: ({ nodes, system, state }) =>
+      state === undefined
+        ? message(system === 'heartbeats' ? 'next.address' : 'next.unread', { nodes })
+        : message(ONLY_LISTED.remedy, { nodes, system }),
   }),
 };

@@ -6,6 +6,7 @@ import { reported } from '../facts.ts';
 import { about, directCause, naming, unexplained } from '../kind.ts';
 import { failedAtLimit, limitStep, resourceName } from '../limits.ts';
 import { membersIn } from '../nodes.ts';
+import { PAST_POD_CAUSES, podCauseText, podFindings, podStep } from '../pods.ts';
 import { states } from '../stated.ts';
 
 /** A member that names its fault also fails some check, and that raises one of these. */
@@ -112,5 +113,15 @@ export const STATED_FAULTS = {
     alerts: ['NodeDown'],
     next: ({ nodes, system }) =>
       message('next.fail-over', { nodes, by: system === 'redis' ? 'sentinel' : 'cluster' }),
+  }),
+  pod: directCause({
+    meaning:
+      'A member is away, and Kubernetes says why: its pod was evicted, ran out of memory or can’t be scheduled, for example.',
+    find: podFindings,
+    tell: ({ nodes, count, pods = [] }) => podCauseText(nodes, count, pods),
+    past: PAST_POD_CAUSES,
+    canBePlanned: true,
+    alerts: ['NodeDown'],
+    next: ({ pods = [] }) => podStep(pods),
   }),
 };

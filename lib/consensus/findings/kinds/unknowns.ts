@@ -143,6 +143,13 @@ export const UNKNOWNS = {
     alerts: [CHECK_NEEDS_LOGIN],
     next: ({ name }) => message('next.check-login', { name }),
   }),
+  'none-discovered': unknown({
+    meaning: 'Service discovery has found no member.',
+    find: ({ nodes, isDiscovered }) => isDiscovered === true && nodes.length === 0,
+    say: (_facts, { name }) => worded(message('verdict.none-discovered', { name }), 'headline.unknown'),
+    namesCause: () => true,
+    next: ({ name }) => message('next.discovery', { name }),
+  }),
   'first-heartbeat-due': unknown({
     meaning: 'No node has been heard from.',
     find: (facts) => areAll(facts, 'unknown') && countsNodes(facts) && pausedNodes(facts).length === 0,

@@ -18,9 +18,13 @@ export const createAttendance = () => {
   const ids = new Map<NodeId, string>();
   /** When a member came back with another id, as it does without its files. */
   const replacedAt = new Map<NodeId, Ms>();
+  const excused = new Set<NodeId>();
   return {
     note: (working: readonly NodeId[], fresh: readonly Statement[], now: Ms): void => {
-      for (const node of working) seen.set(node, { workedAt: now, listedAt: now });
+      for (const node of working) {
+        seen.set(node, { workedAt: now, listedAt: now });
+        excused.delete(node);
+      }
       for (const { node, isUnanswered } of fresh) if (isUnanswered === true) seen.delete(node);
       for (const { node, memberId } of fresh) {
         if (memberId === null) continue;
@@ -34,8 +38,11 @@ export const createAttendance = () => {
         if (now - times.workedAt >= LONG_GONE_MS) seen.delete(node);
       }
     },
+    /** It was stopped for good and on purpose, so it may be removed at any later time. */
+    excuse: (node: NodeId): void => void excused.add(node),
     /** Also true if we didn't see it work lately, as after our own restart. */
     hasFailed: (node: NodeId): boolean => {
+      if (excused.has(node)) return false;
       const times = seen.get(node);
       return (
         times === undefined || replacedAt.has(node) || times.listedAt - times.workedAt >= STILL_LISTED_MS

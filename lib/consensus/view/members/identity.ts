@@ -76,6 +76,8 @@ export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null)
       (node) => liveness(node).withheld || own.some((each) => each.node === node),
     );
     attendance.note(working, own, now);
+    for (const node of roster.voters)
+      if (liveness(node).pod?.reason === 'scale-down') attendance.excuse(node);
     if (size?.voters.some((node) => roster.voters.includes(node)) === true)
       return nextSize(size, roster, working, attendance.hasFailed);
     return { expected: roster.voters.length, voters: roster.voters.toSorted(), missing: [] };

@@ -10,6 +10,7 @@ import type { SaslMechanism } from '#lib/model/targets/access.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
+import { BLOCKED_CODE } from '#lib/runtime/network/connector.ts';
 import type { Caller } from '#lib/runtime/network/gate/waits.ts';
 
 import { mechanismsAt } from './mechanisms.ts';
@@ -47,6 +48,16 @@ const assertListens = async (
   } finally {
     socket.destroy();
   }
+};
+
+/** Kafka's nodes advertise any address that they like. @throws Error if it isn't one of those that are allowed */
+const assertAllowed = async (
+  { host, access: { allowedHosts } }: KafkaPlace,
+  connector: Connector,
+): Promise<void> => {
+  if (allowedHosts === undefined) return;
+  if ((await connector.addresses(host)).every(({ address }) => allowedHosts.includes(address))) return;
+  throw Object.assign(new Error(`${host} is no pod of this cluster`), { code: BLOCKED_CODE });
 };
 
 /** The library needs 60 MB of memory, so it is loaded only if something accepts connections at the address. */
@@ -151,6 +162,7 @@ export const connectKafka = async (
   signal: AbortSignal,
   timeoutMs: Ms = TIMEOUT_MS,
 ): Promise<KafkaConnection> => {
+  await assertAllowed(place, connector);
   const library = await load(place, connector, signal);
   const { access } = place;
   const connect: Connect = async (sasl, onOffer) => {

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { answered, playCluster } from '#lib/detection/testdata/cluster.ts';
+
+test('a leader that hands over in a maintenance counts as restarted, although it never refuses a connection', () => {
+  const countsAfter = (maintained: readonly string[]) => {
+    const { run, step, state } = playCluster();
+    run(10);
+    step({ kind: 'maintained', nodes: maintained });
+    const statuses = ['1', '2', '3'].map((id) => [
+      `n${id}/liveness`,
+      answered({ header: { member_id: id, cluster_id: '9' }, leader: '2', raftTerm: '3' }),
+    ]);
+    run(10, Object.fromEntries(statuses));
+    const { leaderChanges } = state.groups.get('kv')?.memory ?? assert.fail();
+    return [leaderChanges.total(), leaderChanges.restarted()];
+  };
+  assert.deepEqual(
+    [countsAfter([]), countsAfter(['n1'])],
+    [
+      [1, 0],
+      [1, 1],
+    ],
+  );
+});

@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { startReplay } from '#lib/detection/service/testdata/replay.ts';
+import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import { podLookup } from '#lib/model/clusters/pod.ts';
+import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
+import { loadConfig } from '#lib/settings/load.ts';
+
+import { isMonitored } from './admission.ts';
+import recording from './testdata/cloudnativepg.json' with { type: 'json' };
+import { playWorld } from './testdata/world.ts';
+
+const inOrder = (values: readonly string[]) => values.filter((value, i) => value !== values[i - 1]);
+
+test('a real operator’s new cluster is found, and its switchover and drain are planned changes', (t) => {
+  const responses = new Map<string, Pick<Reply, 'status' | 'body'> | null>();
+  const respond = (target: ProbeTarget): Reply => {
+    const { hostname, pathname } = new URL('url' in target ? target.url : '');
+    const response = responses.get(hostname);
+    if (response == null) return { afterMs: 1, outcome: 'refused', status: null, body: null };
+    return {
+      afterMs: 1,
+      outcome: 'ok',
+      ...(pathname === '/pg/status' ? response : { status: 200, body: 'OK' }),
+    };
+  };
+  const { watch, tMs, step, stop } = startReplay(
+    { config: '', respond, serve: () => ({ outcome: 'ok', did: 'read', durationMs: 1 }) },
+    () => undefined,
+    { fromMs: 0, wall: recording.startedAt },
+  );
+  t.after(stop);
+  const world = playWorld([]);
+  const seen: Record<'states' | 'leaders' | 'reasons' | 'unplanned' | 'outages', string[]> = {
+    states: [],
+    leaders: [],
+    reasons: [],
+    unplanned: [],
+    outages: [],
+  };
+  const loaded = loadConfig('', 'q.yml');
+  assert.ok(loaded.ok);
+  let given = '[]';
+
+  while (tMs() < 200_000) {
+    world.now = recording.startedAt + tMs();
+    const due = recording.steps.filter((each) => each.tMs <= tMs() && each.tMs > tMs() - 500);
+    for (const { put, removed, responses: changed } of due) {
+      world.put(...put);
+      world.remove(...removed);
+      for (const [address, response] of Object.entries(changed)) responses.set(address, response);
+    }
+    const { entries, platform } = world.look();
+    const clusters = entries.flatMap(({ state, config }) => (isMonitored(state) ? config : []));
+    watch.services.watch.followPlatform(platform);
+    if (given !== JSON.stringify(clusters))
+      watch.services.watch.configure({ ...loaded.config, clusters }, []);
+    given = JSON.stringify(clusters);
+    for (let i = 0; i < 50; i += 1) step();
+
+    const projection = watch.state.projection();
+    const cluster = projection.clusters.get('shop.orders');
+    seen.states.push(...entries.map(({ state }) => state));
+    if (cluster?.leader?.node != null) seen.leaders.push(cluster.leader.node);
+    if (cluster?.isOutage === true) seen.outages.push(`${tMs()}`);
+    for (const { id, state, address } of projection.nodes.values()) {
+      const planned = podLookup(platform.pods)(address)?.planned;
+      if (planned?.isBack === false) seen.reasons.push(`${planned.reason} ${id}`);
+      if (planned == null && state === 'down') seen.unplanned.push(id);
+    }
+  }
+
+  assert.deepEqual(inOrder(seen.states), ['creating', 'watched']);
+  assert.deepEqual(inOrder(seen.leaders), ['shop.orders-1', 'shop.orders-2', 'shop.orders-1']);
+  assert.deepEqual(inOrder(seen.reasons), [
+    'switchover shop.orders-1',
+    'switchover shop.orders-2',
+    'drain shop.orders-2',
+  ]);
+  assert.deepEqual([seen.unplanned, seen.outages], [[], []]);
+  const { level, quorum } = watch.state.projection().clusters.get('shop.orders') ?? {};
+  assert.deepEqual([level, quorum?.margin.pessimistic, world.entry().config.scheme], ['healthy', 2, 'https']);
+});

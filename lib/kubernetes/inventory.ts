@@ -1,0 +1,113 @@
+import type { ClusterConfig } from '#lib/detection/monitor-config.ts';
+import type { Platform } from '#lib/model/clusters/pod.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import { admit, isMonitored } from './admission.ts';
+import type { State, Trial } from './admission.ts';
+import { clusterConfigOf, entryLookup, whereaboutsOf } from './cluster-config.ts';
+import { findClusters } from './found-clusters.ts';
+import type { FoundCluster } from './found-clusters.ts';
+import { accessOf } from './login.ts';
+import type { SecretData } from './login.ts';
+import { reportsOf } from './reports.ts';
+import type { ReportOptions } from './reports.ts';
+import type { Snapshot } from './snapshot.ts';
+import { track } from './tracking.ts';
+import type { Tracked } from './tracking.ts';
+
+/** What the next inventory needs of the last. */
+export interface Remembered {
+  readonly pods: readonly Tracked[];
+  readonly clusters: readonly { readonly key: string; readonly name: string; readonly state: State }[];
+}
+
+export interface InventoryEntry {
+  readonly found: FoundCluster;
+  readonly state: State;
+  readonly config: ClusterConfig;
+  readonly needsTrial: boolean;
+  /** The other entry that monitors its pods. */
+  readonly configuredAs: string | null;
+  /** Why it or its Secret can't be read, verbatim. */
+  readonly error: string | null;
+}
+
+/** All that was found, and what follows from it. */
+export interface Inventory extends Remembered {
+  readonly entries: readonly InventoryEntry[];
+  readonly platform: Platform;
+}
+
+/** What is monitored without discovery. */
+export interface Given {
+  readonly clusters: readonly ClusterConfig[];
+  readonly heartbeats: readonly { readonly name: string }[];
+  readonly scrapes: readonly { readonly name: string }[];
+}
+
+export interface InventoryOptions extends ReportOptions {
+  readonly given: Given;
+  /** Null: they are still being read. */
+  readonly secretsOf: (
+    cluster: FoundCluster,
+  ) => { readonly data: SecretData; readonly error: string | null } | null;
+  readonly trialOf: (cluster: ClusterConfig) => Trial | null;
+}
+
+/** Takes stock of the pods and clusters in a snapshot. */
+export const takeInventory = (
+  before: Remembered,
+  snapshot: Snapshot,
+  options: InventoryOptions,
+): Inventory => {
+  const { given, now, withinMs, ownNamespace } = options;
+  const pods = track(before.pods, snapshot, now, withinMs);
+  const reports = reportsOf(pods, snapshot, options);
+  const { open = [], addressed = [] } = Object.groupBy(given.clusters, ({ isOnPods }) =>
+    isOnPods === true ? 'open' : 'addressed',
+  );
+  const names = new Set([...addressed, ...given.heartbeats, ...given.scrapes].map(({ name }) => name));
+  const entryOf = entryLookup({ clusters: addressed, names }, reports, snapshot.services, ownNamespace);
+  const states = new Map(before.clusters.map(({ key, state }) => [key, state]));
+  const known = before.clusters.filter(({ state }) => state !== 'unreadable');
+  const ids = new Map(known.map(({ key, name }) => [key, name]));
+
+  const entries = findClusters(pods, snapshot, ids).map((found): InventoryEntry => {
+    const secrets = options.secretsOf(found);
+    const own = open.find(({ name }) => name === found.id);
+    const config = clusterConfigOf(whereaboutsOf(found), accessOf(found, secrets?.data ?? {}), own);
+    const configuredAs = own === undefined ? entryOf(found) : null;
+    const trial = secrets === null ? null : options.trialOf(config);
+    const { state, needsTrial } = admit(found, {
+      before: states.get(found.key),
+      isConfigured: configuredAs !== null,
+      trial,
+      now,
+      withinMs,
+    });
+    const error = secrets?.error ?? (needsTrial ? trial?.error : null) ?? null;
+    return { found, state, config, needsTrial: needsTrial && secrets !== null, configuredAs, error };
+  });
+  const unread = entries.flatMap(({ found, state }) => {
+    const hosts = [...new Set(found.pods.flatMap(({ pod, exists }) => (exists ? (pod.host ?? []) : [])))];
+    return isMonitored(state) || state === 'configured' || state === 'stopped' ? [] : { id: found.id, hosts };
+  });
+  return {
+    pods,
+    clusters: entries.map(({ found, state }) => ({ key: found.key, name: found.id, state })),
+    entries,
+    platform: { pods: reports, hosts: snapshot.hosts.map(({ name }) => name), unread },
+  };
+};
+
+/** Whether an inventory may change with time alone. @param now by the wall clock */
+export const isUnsettled = ({ pods, entries }: Inventory, now: Ms): boolean =>
+  entries.some(({ state, needsTrial }) => needsTrial || state === 'creating') ||
+  pods.some(
+    ({ change, pod }) =>
+      change !== null || pod.isBeingSetUp || pod.troubles.some(({ until = 0 }) => until > now),
+  );
+
+/** How many clusters won't be monitored until somebody acts. */
+export const unreadIn = (inventory: Inventory | null): number =>
+  inventory?.entries.filter(({ state }) => state === 'needs-login' || state === 'unreadable').length ?? 0;

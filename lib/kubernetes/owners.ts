@@ -1,0 +1,131 @@
+import { z } from 'zod';
+
+import { metadataShape, ownAnnotations } from './metadata.ts';
+import type { Pod } from './pod.ts';
+
+/** What the owner of some pods wants. */
+interface Wish {
+  /** How many pods. */
+  readonly size: number;
+  /** Which ones; null: their names aren't known in advance. */
+  readonly wants: { readonly from: number } | { readonly names: readonly string[] } | null;
+  /** That of the pods' label `controller-revision-hash`, once they are up to date. */
+  readonly revision?: string | undefined;
+  /** Whether it is replacing its pods. */
+  readonly isRolling?: boolean;
+  /** The pod that it is taking the leadership from, or is restarting in place. */
+  readonly switchesFrom?: string | undefined;
+}
+
+export interface Owner extends Wish {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly annotations: Readonly<Record<string, string>>;
+}
+
+interface OwnerKind {
+  readonly group: string;
+  readonly kind: string;
+  readonly plural: string;
+  readonly wish: z.ZodType<Wish>;
+}
+
+const replicas = z.number().default(1);
+
+/** In these phases, CloudNativePG stops the primary on purpose. */
+const SWITCHING = /^(?:Switchover in progress|Upgrading cluster|Primary instance is being restarted)/;
+
+/** The owners that are read. Those of operators that create StatefulSets aren't needed. */
+export const OWNER_KINDS: readonly OwnerKind[] = [
+  {
+    group: 'apps',
+    kind: 'StatefulSet',
+    plural: 'statefulsets',
+    wish: z
+      .object({
+        spec: z.object({ replicas, ordinals: z.object({ start: z.number().default(0) }).prefault({}) }),
+        status: z.object({ updateRevision: z.string().optional() }).prefault({}),
+      })
+      .transform(({ spec, status }) => ({
+        size: spec.replicas,
+        wants: { from: spec.ordinals.start },
+        revision: status.updateRevision,
+      })),
+  },
+  {
+    group: 'apps',
+    kind: 'Deployment',
+    plural: 'deployments',
+    wish: z
+      .object({ spec: z.object({ replicas }) })
+      .transform(({ spec }) => ({ size: spec.replicas, wants: null })),
+  },
+  {
+    group: 'core.strimzi.io',
+    kind: 'StrimziPodSet',
+    plural: 'strimzipodsets',
+    wish: z
+      .object({ spec: z.object({ pods: z.array(z.object({ metadata: z.object({ name: z.string() }) })) }) })
+      .transform(({ spec: { pods } }) => ({
+        size: pods.length,
+        wants: { names: pods.map(({ metadata }) => metadata.name) },
+      })),
+  },
+  {
+    group: 'postgresql.cnpg.io',
+    kind: 'Cluster',
+    plural: 'clusters',
+    wish: z
+      .object({
+        metadata: metadataShape,
+        spec: z.object({ instances: replicas }),
+        status: z
+          .object({
+            phase: z.string().default(''),
+            currentPrimary: z.string().optional(),
+            targetPrimary: z.string().optional(),
+          })
+          .prefault({}),
+      })
+      .transform(({ metadata, spec, status: { phase, currentPrimary, targetPrimary } }) => {
+        // A failover has no target at first.
+        const isMoving = targetPrimary !== currentPrimary && targetPrimary !== 'pending';
+        return {
+          size: metadata.annotations['cnpg.io/hibernation'] === 'on' ? 0 : spec.instances,
+          wants: null,
+          isRolling: phase.startsWith('Upgrading'),
+          switchesFrom:
+            SWITCHING.test(phase) && (isMoving || phase.startsWith('Primary')) ? currentPrimary : undefined,
+        };
+      }),
+  },
+];
+
+/** Undefined: it has no owner, or one that isn't read. */
+export const ownerKindOf = ({ owner }: Pod): OwnerKind | undefined =>
+  OWNER_KINDS.find(({ group, kind }) => owner?.kind === kind && owner.apiVersion.startsWith(`${group}/`));
+
+/** Reads an owner of the API. Null: it is being deleted with its pods. */
+export const ownerIn = ({ kind, wish }: OwnerKind, object: unknown): Owner | null => {
+  const metadata = z.object({ metadata: metadataShape }).safeParse(object).data?.metadata;
+  const wished = wish.safeParse(object).data;
+  if (metadata === undefined || wished === undefined) return null;
+  if (metadata.deletionTimestamp != null && !metadata.finalizers.includes('orphan')) return null;
+  return {
+    ...wished,
+    kind,
+    namespace: metadata.namespace,
+    name: metadata.name,
+    annotations: ownAnnotations(metadata),
+  };
+};
+
+/** Whether an owner wants a pod of this name; null: it doesn't say. */
+export const isWanted = ({ wants, size, name: owner }: Owner, name: string): boolean | null => {
+  if (size === 0) return false;
+  if (wants === null) return null;
+  if ('names' in wants) return wants.names.includes(name);
+  const index = Number(name.slice(owner.length + 1)) - wants.from;
+  return index >= 0 && index < size;
+};

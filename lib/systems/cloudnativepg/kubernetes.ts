@@ -1,0 +1,14 @@
+import type { OnKubernetes } from '../pod-preset.ts';
+
+export const KUBERNETES: OnKubernetes = {
+  ports: [{ names: ['status'], number: 8000 }],
+  tlsSetting: /^--status-port-tls$/,
+  presets: [
+    {
+      name: 'CloudNativePG',
+      labels: { 'cnpg.io/podRole': ['instance'] },
+      namedBy: ['cnpg.io/cluster'],
+      serverNameSuffix: '-rw',
+    },
+  ],
+};

@@ -1,0 +1,16 @@
+import { charts } from '../pod-preset.ts';
+import type { OnKubernetes } from '../pod-preset.ts';
+
+export const KUBERNETES: OnKubernetes = {
+  ports: [{ names: ['client'], number: 2379 }],
+  tlsSetting: /^(?:ETCD_LISTEN_CLIENT_URLS|--listen-client-urls)=https/,
+  presets: [
+    {
+      name: 'kubeadm',
+      labels: { component: ['etcd'], tier: ['control-plane'] },
+      namedBy: ['component'],
+      login: { isCertificate: true },
+    },
+    ...charts(['etcd'], ['etcd'], { login: { secret: (_cluster, owner) => owner, user: 'root' } }),
+  ],
+};

@@ -1,0 +1,8 @@
+import { charts } from '../pod-preset.ts';
+import type { OnKubernetes } from '../pod-preset.ts';
+
+export const CONSUL_PODS: OnKubernetes = {
+  ports: [{ names: ['http', 'https'], number: 8500 }],
+  // HashiCorp's chart has only a token that may do everything, so none is proposed.
+  presets: charts(['consul'], ['server']),
+};

@@ -1,0 +1,7 @@
+import { charts } from '../pod-preset.ts';
+import type { OnKubernetes } from '../pod-preset.ts';
+
+export const KUBERNETES: OnKubernetes = {
+  ports: [{ names: ['monitor', 'monitoring'], number: 8222 }],
+  presets: charts(['nats'], ['nats']),
+};

@@ -1,0 +1,14 @@
+import type { OnKubernetes } from '../pod-preset.ts';
+
+export const KUBERNETES: OnKubernetes = {
+  ports: [{ names: [], number: 8008 }],
+  presets: [
+    { name: 'Zalando Postgres Operator', labels: { application: ['spilo'] }, namedBy: ['cluster-name'] },
+    { name: 'Patroni', labels: { application: ['patroni'] }, namedBy: ['cluster-name'] },
+    {
+      name: 'Crunchy Postgres',
+      labels: { 'postgres-operator.crunchydata.com/data': ['postgres'] },
+      namedBy: ['postgres-operator.crunchydata.com/cluster'],
+    },
+  ],
+};

@@ -1,0 +1,10 @@
+import { charts } from '../pod-preset.ts';
+import type { OnKubernetes } from '../pod-preset.ts';
+
+export const KUBERNETES: OnKubernetes = {
+  ports: [{ names: ['client'], number: 2181 }],
+  presets: [
+    { name: 'ZooKeeper Operator', labels: { kind: ['ZookeeperMember'] }, namedBy: ['app'] },
+    ...charts(['zookeeper'], ['zookeeper', 'server']),
+  ],
+};

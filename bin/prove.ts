@@ -57,6 +57,8 @@ const PROOFS: Readonly<
     isUnbuilt: true,
     needsKafka: true,
   },
+  kubernetes: { args: ['--conditions=react-server', 'bench/kubernetes/faults.ts'], isUnbuilt: true },
+  pods: { args: ['--conditions=react-server', 'bench/kubernetes/many-pods.ts'] },
   'page-cost': { args: ['bench/page-cost.ts'], isMarkdown: true },
   'outage-pages': { args: ['--conditions=react-server', 'bench/outage-pages.ts'], isMarkdown: true },
   viewers: { args: ['bench/viewers.ts'], isMarkdown: true },

@@ -137,7 +137,7 @@ const controlPlane = (folder: string, { host, services }: Network): string[][] =
 };
 
 /**
- * Starts a cluster with the nodes `worker-1` and so on. A process can start one of each family, one after the other.
+ * Starts a cluster with the nodes `worker-1` and so on. A process can run only one at a time.
  * @throws Error unless `prepareKubernetes` came first
  */
 export const startKubernetes = async (

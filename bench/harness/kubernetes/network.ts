@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
 export type Family = 'IPv4' | 'IPv6';
@@ -47,6 +47,7 @@ const run = (line: string): void => {
 /** Gives this process's own network namespace the addresses of the nodes, and routes between their pods. */
 export const createNetwork = ({ family, host, services, node }: Network, nodes: number): void => {
   run('ip link set lo up');
+  spawnSync('ip', ['link', 'delete', family]); // that of an earlier cluster
   run(`ip link add ${family} type bridge`);
   run(`ip link set ${family} up`);
   for (const address of [host, ...Array.from({ length: nodes }, (_, i) => node(i + 1))])

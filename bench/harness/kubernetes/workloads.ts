@@ -7,12 +7,14 @@ interface Workload {
   readonly labels: Readonly<Record<string, string>>;
   /** The shell script of each container, by its name. It has `$POD`, `$POD_IP` and a volume at `/data`. */
   readonly scripts: Readonly<Record<string, string>>;
+  /** The port of each container, which has the container's name. */
+  readonly ports?: Readonly<Record<string, number>>;
 }
 
 const field = (name: string, fieldPath: string): object => ({ name, valueFrom: { fieldRef: { fieldPath } } });
 
-/** The StatefulSet in the namespace `default`, and a headless Service of the same name. */
-const statefulSet = ({ name, replicas, labels, scripts }: Workload): object[] => [
+/** The StatefulSet in the namespace `default`, with at most one pod on a node, and a headless Service of the same name. */
+export const statefulSet = ({ name, replicas, labels, scripts, ports = {} }: Workload): object[] => [
   {
     apiVersion: 'v1',
     kind: 'Service',
@@ -37,12 +39,20 @@ const statefulSet = ({ name, replicas, labels, scripts }: Workload): object[] =>
             fsGroup: 65_534,
             fsGroupChangePolicy: 'OnRootMismatch',
           },
+          affinity: {
+            podAntiAffinity: {
+              requiredDuringSchedulingIgnoredDuringExecution: [
+                { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } },
+              ],
+            },
+          },
           containers: Object.entries(scripts).map(([container, script]) => ({
             name: container,
             image: SERVERS.name,
             imagePullPolicy: 'Never',
             command: ['bash', '-euc', script],
             env: [field('POD', 'metadata.name'), field('POD_IP', 'status.podIP')],
+            ports: container in ports ? [{ name: container, containerPort: ports[container] }] : [],
             volumeMounts: [{ name: 'data', mountPath: '/data' }],
           })),
         },

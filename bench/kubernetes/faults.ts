@@ -23,10 +23,9 @@ const QUIET_MS = 45_000;
 
 const shoot = async ({ url, cookie }: Release, path: string): Promise<void> => {
   await using browser = await chromium.launch({ executablePath: process.env.PLAYWRIGHT_CHROMIUM_PATH ?? '' });
-  const page = await browser.newPage({
-    viewport: { width: 1440, height: 760 },
-    extraHTTPHeaders: { cookie },
-  });
+  const page = await browser.newPage({ viewport: { width: 1440, height: 760 } });
+  const [name = '', value = ''] = cookie.split('=');
+  await page.context().addCookies([{ name, value, url }]);
   await page.goto(url);
   await sleep(5000);
   await page.screenshot({ path });
@@ -69,6 +68,26 @@ void test('faults on Kubernetes', async (t) => {
     takeMessages();
   };
 
+  await t.test('a pod whose volume can’t be mounted pages when its time is over', async () => {
+    const spec = '/spec/template/spec';
+    await patch(
+      'orders',
+      { op: 'add', path: `${spec}/volumes`, value: [{ name: 'x', secret: { secretName: 'absent' } }] },
+      { op: 'add', path: `${spec}/containers/0/volumeMounts/-`, value: { name: 'x', mountPath: '/x' } },
+    );
+    await staysQuiet();
+    await paged(
+      'NodeDown',
+      /A volume of orders-2 can’t be attached or mounted.*kubectl -n default describe pod orders-2/,
+    );
+    const [picture] = process.argv.slice(2);
+    if (picture !== undefined) await shoot(quorate, picture);
+    await kubectl('create', 'secret', 'generic', 'absent');
+    await kubectl('delete', 'pod/orders-2');
+    await rolledOut('orders');
+    await recovers();
+  });
+
   await t.test(
     'a cluster that needs a login is listed, its commands work, and deleting it pages nobody',
     async () => {
@@ -110,24 +129,6 @@ void test('faults on Kubernetes', async (t) => {
     await recovers();
   });
 
-  await t.test('a pod whose volume can’t be mounted pages when its time is over', async () => {
-    const spec = '/spec/template/spec';
-    await patch(
-      'orders',
-      { op: 'add', path: `${spec}/volumes`, value: [{ name: 'x', secret: { secretName: 'absent' } }] },
-      { op: 'add', path: `${spec}/containers/0/volumeMounts/-`, value: { name: 'x', mountPath: '/x' } },
-    );
-    await staysQuiet();
-    await paged(
-      'NodeDown',
-      /A volume of orders-2 can’t be attached or mounted.*kubectl -n default describe pod orders-2/,
-    );
-    await kubectl('create', 'secret', 'generic', 'absent');
-    await kubectl('delete', 'pod/orders-2');
-    await rolledOut('orders');
-    await recovers();
-  });
-
   await t.test('without the API server, no cluster disappears, and a dead member pages', async () => {
     const own = await kubectl(
       'get',
@@ -156,7 +157,5 @@ void test('faults on Kubernetes', async (t) => {
         ),
       240_000,
     );
-    const [picture] = process.argv.slice(2);
-    if (picture !== undefined) await shoot(quorate, picture);
   });
 });

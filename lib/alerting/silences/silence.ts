@@ -89,7 +89,7 @@ export const setBack = (silence: SilenceDraft, backMs: Ms, at: Ms): SilenceDraft
 
 /** Whether a maintenance is past its end, and its nodes aren't known to be back. */
 export const isOverdue = ({ reservation, endsAt }: SilenceDraft, at: Ms): boolean =>
-  reservation?.isReleased === false && reservation.isAutomatic !== true && at >= endsAt;
+  reservation?.isReleased === false && at >= endsAt;
 
 const secondsOf = (at: Ms): number => Math.floor(at / 1000);
 

@@ -56,7 +56,7 @@ test(
       podObject('other-0', { namespace: 'hidden', owner: null, annotations: { 'quorate/system': 'etcd' } }),
     );
     const config = JSON.stringify({
-      kubernetes: { kubeconfig_file: kubeconfig, namespaces: ['shop', 'evil'] },
+      kubernetes: { kubeconfig_file: kubeconfig, namespaces: ['shop', 'evil'], return_within: '60s' },
       notify: {
         receivers: [{ name: 'ops', webhook_configs: [{ url: receiver.url }] }],
         route: { receiver: 'ops', group_wait: '1s', group_interval: '1s' },
@@ -170,6 +170,15 @@ test(
       await eventually('a message', () => sent().some(({ labels }) => labels['alertname'] === 'QuorumLost'));
       etcd.restart('db-1');
       await shows('shop.db at-risk');
+    });
+
+    await t.test('a pod that doesn’t return in time pages, and its maintenance is over', async () => {
+      await eventually('a message', () => sent().some(({ labels }) => labels['node'] === 'shop.db-2'));
+      await eventually('it is released', async () => {
+        const silences = await (await fetch(`${product.url}/api/silences`)).text();
+        return silences.includes('"released"') && !silences.includes('"held"');
+      });
+      assert.ok(sent().every(({ labels }) => labels['alertname'] !== 'MaintenanceOverrun'));
     });
 
     await t.test('after a start without the API, the cluster is still monitored', async () => {

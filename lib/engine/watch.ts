@@ -30,7 +30,6 @@ import { createOutbox } from '#lib/events/service/outbox.ts';
 import { createAdvice } from '#lib/maintenance/service/advice.ts';
 import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import { message } from '#lib/messages/message.ts';
-import { NO_PLATFORM } from '#lib/model/clusters/pod.ts';
 import type { Platform } from '#lib/model/clusters/pod.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
@@ -327,7 +326,7 @@ export const createWatch = (
       peer === 'data' ? delivery.attach(port) : serveNodeNames(port, monitor.state, step),
     run: (signal: AbortSignal) =>
       new Promise<void>((resolve) => {
-        control.followPlatform(options.platform ?? NO_PLATFORM);
+        if (options.platform != null) control.followPlatform(options.platform);
         seeds.sync(config);
         startup.waitFor(options.restoreWaitMs ?? 0);
         ticks.start();

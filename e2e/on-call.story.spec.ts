@@ -111,6 +111,7 @@ notify:
     await expect(detail.getByTestId('notifications')).toContainText(silenced);
     await expect(detail.getByTestId('transitions')).toContainText('Ann');
     await expect(page.getByRole('heading', { level: 1 }), 'it still fires').toContainText('1');
+    await expect(page, 'after a navigation, Next.js streams the title last').toHaveTitle(/\S/);
     await shoot('explained');
     expect(await seriousFaultsOf(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);

@@ -173,7 +173,10 @@ test(
     });
 
     await t.test('a pod that doesn’t return in time pages, and its maintenance is over', async () => {
-      await eventually('a message', () => sent().some(({ labels }) => labels['node'] === 'shop.db-2'));
+      const { annotations } = await eventually('a message', () =>
+        sent().find(({ labels }) => labels['node'] === 'shop.db-2'),
+      );
+      assert.match(annotations['cause'] ?? '', /evicted by the drain of worker-2/);
       await eventually('it is released', async () => {
         const silences = await (await fetch(`${product.url}/api/silences`)).text();
         return silences.includes('"released"') && !silences.includes('"held"');

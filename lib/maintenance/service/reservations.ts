@@ -58,6 +58,9 @@ export interface ReservationsOptions {
   readonly advice: () => Remote<Advice>;
 }
 
+/** A pod leaves its maintenance this long before its alert is sent, so that the message has Kubernetes's cause. */
+const HANDOVER_MS: Ms = 3000;
+
 /** Shows a selection among the silences. */
 export const matcherOf = (selection: NodeSelection, nodes: readonly NodeId[]): LabelMatcher => {
   const [kind = 'node', other] = SELECTOR_KINDS.filter((each) => selection[each].length > 0);
@@ -76,7 +79,8 @@ export const matcherOf = (selection: NodeSelection, nodes: readonly NodeId[]): L
 export const maintainedNow = ({ clock, silences, projection }: ReservationsOptions): Set<NodeId> => {
   const at = clock.wall();
   const holds = ({ startsAt, endsAt, reservation }: Silence): boolean =>
-    at < endsAt && (reservation === undefined ? at >= startsAt : !reservation.isReleased);
+    at < endsAt - (reservation?.isAutomatic === true ? HANDOVER_MS : 0) &&
+    (reservation === undefined ? at >= startsAt : !reservation.isReleased);
   return new Set(
     silences
       .planned()

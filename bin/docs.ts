@@ -8,24 +8,25 @@ import { configurationPage } from './docs/configuration.ts';
 import { findingsPage } from './docs/findings.ts';
 import { footprintPage } from './docs/footprint.ts';
 import { configSchema, withDefinitions } from './docs/json-schema.ts';
-import { alertsPage, apiPage, eventsPage } from './docs/lists.ts';
+import { alertsPage, apiPage, eventsPage, runbooksPage } from './docs/lists.ts';
 import { statesPage } from './docs/states.ts';
 import { conformancePage, systemsPage } from './docs/systems.ts';
 import { seriesPage } from './docs/series.ts';
 
 const { schema, keys } = configSchema();
 const files: Readonly<Record<string, string>> = {
-  'docs/footprint.md': footprintPage(),
   'docs/reference/configuration.md': configurationPage(keys),
   'docs/reference/quorate.schema.json': `${JSON.stringify(withDefinitions(schema), null, 1)}\n`,
   'docs/reference/alerts.md': alertsPage(),
   'docs/reference/api.md': apiPage(),
   'docs/reference/events.md': eventsPage(),
   'docs/reference/findings.md': findingsPage(),
+  'docs/reference/footprint.md': footprintPage(),
+  'docs/reference/conformance.md': conformancePage(),
+  'docs/reference/runbooks.md': runbooksPage(),
   'docs/reference/series.md': await seriesPage(),
   'docs/reference/states.md': statesPage(),
   'docs/systems/README.md': systemsPage(),
-  'docs/systems/conformance.md': conformancePage(),
 };
 
 for (const [name, text] of Object.entries(files)) {

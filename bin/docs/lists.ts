@@ -3,6 +3,7 @@ import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
 import { routes } from '#lib/engine/api/routes.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Description } from '#lib/http/route.ts';
+import en from '#lib/messages/en.json' with { type: 'json' };
 import { EVENT_KINDS, SEVERITIES } from '#lib/model/event.ts';
 import { ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
@@ -14,7 +15,7 @@ import { checkMeanings, MEANINGS } from './meanings.ts';
 import { pageOf } from './systems.ts';
 
 export const withRunbook = (alert: string): string =>
-  RUNBOOKS.some((name) => name === alert) ? `[${alert}](../runbooks.md#${alert.toLowerCase()})` : alert;
+  RUNBOOKS.some((name) => name === alert) ? `[${alert}](runbooks.md#${alert.toLowerCase()})` : alert;
 
 export const alertsPage = (): string =>
   page('Built-in alerts', [
@@ -42,6 +43,12 @@ export const alertsPage = (): string =>
         ),
       ];
     }),
+  ]);
+
+export const runbooksPage = (): string =>
+  page('Runbooks', [
+    'What to do when a general built-in alert fires. Quorate shows the same at `/runbooks`, where the `runbook_url` of each alert leads. Set `self.external_url` so that messages have a link that opens from other machines.',
+    ...RUNBOOKS.flatMap((name) => [`## ${name}`, en[`runbook.${name}`]]),
   ]);
 
 export const eventsPage = (): string => {

@@ -41,7 +41,7 @@ const summaryOf = (id: string): string[] => {
 export const systemsPage = (): string =>
   page('Systems', [
     'To monitor a cluster, open the page of its system and copy the configuration. Each page also says what Quorate reads, and lists the settings that decide whether the system accepts writes. With `system: auto`, the default, Quorate detects the system.',
-    'The systems aren’t equally well proven. The last four columns are from the [conformance suite](conformance.md), which breaks a real cluster in many ways while the system’s own client writes. An **experimental** system was never run: Quorate reads it by its documentation and source alone. Versions that aren’t listed were never tried.',
+    'The systems aren’t equally well proven. The last four columns are from the [conformance suite](../reference/conformance.md), which breaks a real cluster in many ways while the system’s own client writes. An **experimental** system was never run: Quorate reads it by its documentation and source alone. Versions that aren’t listed were never tried.',
     table(
       [
         'System',

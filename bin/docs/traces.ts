@@ -95,14 +95,14 @@ export const TRACES: Readonly<Record<string, Traces>> = {
   patroni: {
     left: 'Neither Patroni nor PostgreSQL logs them. With a login, a session named `quorate` for each client check.',
     written:
-      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](systems/postgresql.md#write-check) once a minute.',
+      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](../systems/postgresql.md#write-check) once a minute.',
     seen: '3.0 with PostgreSQL 15',
   },
   paxos: OWN_SERVICE,
   postgresql: {
     left: 'One session named `quorate`, which is renewed every 30 s, and a short one for each client check. PostgreSQL logs them only with `log_connections`.',
     written:
-      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](systems/postgresql.md#write-check) once a minute.',
+      'the table `quorate_write_check` with one row, and one logged error before it exists. A [temporary file](../systems/postgresql.md#write-check) once a minute.',
     seen: '15 and 18',
   },
   rabbitmq: {
@@ -132,7 +132,7 @@ export const TRACES: Readonly<Record<string, Traces>> = {
     seen: '2.0',
   },
   zookeeper: {
-    left: 'A log line for each command that it allows: 60 a minute by default. You can [turn them off](systems/zookeeper.md#what-is-read).',
+    left: 'A log line for each command that it allows: 60 a minute by default. You can [turn them off](../systems/zookeeper.md#what-is-read).',
     written: 'the node `/quorate-write-check`. A session for each write, which every member logs.',
     seen: '3.8',
   },

@@ -1,6 +1,6 @@
 /**
  * The general built-in alerts, in the order in which the API has always listed their rules. Each has a section on the page
- * `/runbooks` and in `docs/runbooks.md`, whose text is the message `runbook.<name>`.
+ * `/runbooks` and in `docs/reference/runbooks.md`, whose text is the message `runbook.<name>`.
  */
 export const RUNBOOKS = [
   'NodeDown',

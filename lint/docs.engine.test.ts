@@ -12,7 +12,10 @@ import { inlineProblems } from './inline-examples.ts';
 import { brokenLinks, inlineYaml, yamlBlocks } from './markdown.ts';
 
 const root = path.join(import.meta.dirname, '..');
-const pages = globSync(['*.md', '{docs,deploy}/**/*.md', '{bench,demo,lib}/**/DESIGN.md'], { cwd: root });
+const pages = globSync(
+  ['*.md', '{docs,deploy}/**/*.md', 'bench/README.md', '{bench,demo,lib}/**/DESIGN.md'],
+  { cwd: root },
+);
 
 /** How the examples for Kubernetes and Ansible begin. They are checked only as YAML. */
 const FOREIGN_FILE = /^(?:apiVersion|- nonResourceURLs|- hosts):/;

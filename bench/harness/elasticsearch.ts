@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-import type { Member } from '../real/system.ts';
+import type { Member } from './cluster/system.ts';
 
 import { NFT } from './hosts.ts';
 

@@ -1,4 +1,4 @@
-import type { Member } from '../real/system.ts';
+import type { Member } from './cluster/system.ts';
 
 export const ETCD = '/usr/bin/etcd';
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 
-import type { Member } from '../real/system.ts';
+import type { Member } from './cluster/system.ts';
 
 export const NOMAD = process.env.NOMAD ?? '/usr/bin/nomad';
 

@@ -4,8 +4,8 @@ import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
 import { ETCD } from './etcd-command.ts';
-import { MAX_CONNECTIONS } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { MAX_CONNECTIONS } from './cluster/secured-system.ts';
+import type { Member } from './cluster/system.ts';
 
 export const PATRONI = process.env.PATRONI ?? '/usr/bin/patroni';
 const POSTGRESQL = '/usr/lib/postgresql';

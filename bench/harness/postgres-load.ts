@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 
 import { Client } from 'pg';
 
-import type { SecuredSystem } from '../real/secured-system.ts';
+import type { SecuredSystem } from './cluster/secured-system.ts';
 
 /** Occupies one connection of PostgreSQL. Only those that have logged in count. @param ca the path of the CA's certificate */
 export const holdSession =

@@ -4,9 +4,9 @@ import { chmod } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-import { WRITE_MS, WRITER } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { WRITE_MS, WRITER } from './cluster/secured-system.ts';
+import type { Secured } from './cluster/secured-system.ts';
+import type { Member } from './cluster/system.ts';
 
 import { administer } from './mysql.ts';
 import { passwordOfQuorate, securedOptions, SHOP, sqlClients, WRITE_CHECK } from './sql-shop.ts';

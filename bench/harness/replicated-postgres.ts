@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
-import { MAX_CONNECTIONS, run, WRITE_MS, WRITER } from '../real/secured-system.ts';
-import type { Secured } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import { MAX_CONNECTIONS, run, WRITE_MS, WRITER } from './cluster/secured-system.ts';
+import type { Secured } from './cluster/secured-system.ts';
+import type { Member } from './cluster/system.ts';
 
 import { AS_POSTGRES, binFolder } from './patroni.ts';
 import { holdSession, keptWal } from './postgres-load.ts';

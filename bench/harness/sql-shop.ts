@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { createConnection } from 'mysql2/promise';
 import type { ConnectionOptions } from 'mysql2/promise';
 
-import type { Secrets } from '../real/secrets.ts';
-import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from '../real/secured-system.ts';
-import type { SecuredSystem } from '../real/secured-system.ts';
-import type { Member } from '../real/system.ts';
+import type { Secrets } from './cluster/secrets.ts';
+import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from './cluster/secured-system.ts';
+import type { SecuredSystem } from './cluster/secured-system.ts';
+import type { Member } from './cluster/system.ts';
 
 import { runSql } from './mysql.ts';
 

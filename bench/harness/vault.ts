@@ -3,9 +3,9 @@ import path from 'node:path';
 
 import { z } from 'zod';
 
-import { run } from '../real/secured-system.ts';
-import type { Secrets } from '../real/secrets.ts';
-import type { Member } from '../real/system.ts';
+import { run } from './cluster/secured-system.ts';
+import type { Secrets } from './cluster/secrets.ts';
+import type { Member } from './cluster/system.ts';
 
 import { eventually } from './wait.ts';
 

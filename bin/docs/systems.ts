@@ -1,9 +1,9 @@
-import { STANDING_MS } from '#bench/conformance/explanation.ts';
-import { FAULTS } from '#bench/conformance/faults.ts';
-import { LIMIT_FAULT } from '#bench/conformance/limit-trial.ts';
-import type { Finding, Outcome } from '#bench/conformance/outcome.ts';
-import { readResults } from '#bench/conformance/results.ts';
-import type { Results } from '#bench/conformance/results.ts';
+import { STANDING_MS } from '#bench/real/conformance/explanation.ts';
+import { FAULTS } from '#bench/real/conformance/faults.ts';
+import { LIMIT_FAULT } from '#bench/real/conformance/limit-trial.ts';
+import type { Finding, Outcome } from '#bench/real/conformance/outcome.ts';
+import { readResults } from '#bench/real/conformance/results.ts';
+import type { Results } from '#bench/real/conformance/results.ts';
 import { systemOf, SYSTEMS } from '#lib/systems/registry.ts';
 
 import { code, page, table } from './markdown.ts';
@@ -102,7 +102,7 @@ export const conformancePage = (): string =>
       ['Fault', 'What happens'],
       ALL_FAULTS.map(({ name, meaning }) => [code(name), meaning]),
     ),
-    'Each result is from one run, with all programs on one machine with two cores. Most runs shared that machine with those of one or two other systems, which makes alerts somewhat later. To repeat one, see [Contributing](../../CONTRIBUTING.md#the-conformance-suite).',
+    'Each result is from one run, with all programs on one machine with two cores. Most runs shared that machine with those of one or two other systems, which makes alerts somewhat later. To repeat one, see [the suite](../../bench/README.md#the-conformance-suite).',
     ...BY_NAME.flatMap(({ id }) => resultsOf(id)).flatMap((results) => [
       `## ${results.tried}`,
       table(['Fault', 'Writes', 'With the write check', 'Without', 'Cause'], rowsOf(results)),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { FAULTS } from '#bench/diagnosis/faults.ts';
-import { runCase, runQuiet } from '#bench/diagnosis/run.ts';
+import { FAULTS } from '#bench/simulations/diagnosis/faults.ts';
+import { runCase, runQuiet } from '#bench/simulations/diagnosis/run.ts';
 
 import { keyOf } from './cause.ts';
 

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 
-import { notifyAtOnce } from '../../bench/conformance/notices.ts';
+import { notifyAtOnce } from '../../bench/real/conformance/notices.ts';
 import { startProduct } from '../../bench/harness/product.ts';
 import { startReceiver } from '../../bench/harness/receiver.ts';
 import { eventually } from '../../bench/harness/wait.ts';

@@ -7,7 +7,7 @@ import type { Respond } from './testdata/responses.ts';
 import { simulate } from './testdata/simulate.ts';
 import type { Simulation } from './testdata/simulate.ts';
 
-// Responses like those during the faults in `bench/reported`, with only the fields that matter. Each fault begins at the time 0.
+// Responses like those during the faults in `bench/real/systems/reported`, with only the fields that matter. Each fault begins at the time 0.
 
 /** Level, margin and findings at the end. */
 const verdictOf = (id: string, respond: Simulation['respond'], more: Partial<Simulation> = {}): string => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Random } from '#bench/random.ts';
+import { Random } from '#bench/harness/random.ts';
 
 import { sortInSteps } from './sort-in-steps.ts';
 

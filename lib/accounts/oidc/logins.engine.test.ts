@@ -8,7 +8,7 @@ import type { TestContext } from 'node:test';
 
 import { Agent, fetch } from 'undici';
 
-import { createSecrets } from '#bench/real/secrets.ts';
+import { createSecrets } from '#bench/harness/cluster/secrets.ts';
 import { createAccessReader } from '#lib/config/access.ts';
 import { serve } from '#lib/engine/testdata/servers.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';

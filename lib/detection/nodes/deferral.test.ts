@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Random } from '#bench/random.ts';
+import { Random } from '#bench/harness/random.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { emptyProjection, projectionToJson } from '#lib/events/projection.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';

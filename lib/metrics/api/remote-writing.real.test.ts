@@ -9,7 +9,7 @@ import { uncompress } from 'snappy';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProgram } from '#bench/harness/program.ts';
 import { prometheusCommand } from '#bench/harness/prometheus.ts';
-import { hasPeer } from '#bench/promql/peer.ts';
+import { hasPeer } from '#bench/comparisons/promql/peer.ts';
 import { answer, eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serve, serveMetrics } from '#lib/engine/testdata/servers.ts';
 import { runSync } from '#lib/model/task.ts';

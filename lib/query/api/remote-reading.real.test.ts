@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { compress } from 'snappy';
 
 import { startPrometheus } from '#bench/harness/prometheus.ts';
-import { hasPeer } from '#bench/promql/peer.ts';
+import { hasPeer } from '#bench/comparisons/promql/peer.ts';
 import { answer, eventually, serveApi, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 
-import { hasPeer, startPeer } from '#bench/promql/peer.ts';
-import type { Peer } from '#bench/promql/peer.ts';
+import { hasPeer, startPeer } from '#bench/comparisons/promql/peer.ts';
+import type { Peer } from '#bench/comparisons/promql/peer.ts';
 import { answer, eventually, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import type { Quorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { FROM, makeDataSet, TO } from '#bench/promql/data-set.ts';
-import { QueryGenerator } from '#bench/promql/generator.ts';
-import { Random } from '#bench/random.ts';
+import { FROM, makeDataSet, TO } from '#bench/comparisons/promql/data-set.ts';
+import { QueryGenerator } from '#bench/comparisons/promql/generator.ts';
+import { Random } from '#bench/harness/random.ts';
 import { enableFeatures } from '#lib/model/series/features.ts';
 import type { Ms } from '#lib/model/time.ts';
 

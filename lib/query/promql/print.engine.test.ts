@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { QueryGenerator } from '#bench/promql/generator.ts';
-import { Random } from '#bench/random.ts';
+import { QueryGenerator } from '#bench/comparisons/promql/generator.ts';
+import { Random } from '#bench/harness/random.ts';
 import { enableFeatures, PROMQL_FEATURES } from '#lib/model/series/features.ts';
 
 import { parsePromql, prettyExpr, printExpr, PromqlError } from './promql.ts';

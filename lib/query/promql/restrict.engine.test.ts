@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { QueryGenerator } from '#bench/promql/generator.ts';
-import { Random } from '#bench/random.ts';
+import { QueryGenerator } from '#bench/comparisons/promql/generator.ts';
+import { Random } from '#bench/harness/random.ts';
 import { enableFeatures, PROMQL_FEATURES } from '#lib/model/series/features.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { runDifferential } from '#bench/promql/differential.ts';
-import { explain } from '#bench/promql/explain.ts';
-import type { Metrics } from '#bench/promql/generator.ts';
-import { hasPeer, knowsHistograms } from '#bench/promql/peer.ts';
+import { runDifferential } from '#bench/comparisons/promql/differential.ts';
+import { explain } from '#bench/comparisons/promql/explain.ts';
+import type { Metrics } from '#bench/comparisons/promql/generator.ts';
+import { hasPeer, knowsHistograms } from '#bench/comparisons/promql/peer.ts';
 
 const QUERIES = 300;
 

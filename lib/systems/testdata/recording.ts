@@ -19,7 +19,7 @@ import type { System } from '../system.ts';
 export const NUMBER = '§';
 
 /**
- * What the members of a real cluster responded before, during and after a fault, written by `bench/record.ts`. Times are
+ * What the members of a real cluster responded before, during and after a fault, written by `bench/real/record.ts`. Times are
  * relative to the fault.
  */
 export interface Recording {
@@ -63,7 +63,7 @@ const pollsOf = ({ polls, bodies }: Recording): readonly Poll[] =>
   });
 
 export const readRecording = (file: string): Recording =>
-  JSON.parse(readFileSync(file, 'utf8')) as Recording; // written by `bench/record.ts`
+  JSON.parse(readFileSync(file, 'utf8')) as Recording; // written by `bench/real/record.ts`
 
 /** Whom the members said leads between two times; null: nobody. */
 export const ledIn = ({ leaders }: Recording, from: Ms, to: Ms): (string | null)[] => {

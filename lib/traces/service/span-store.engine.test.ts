@@ -5,8 +5,8 @@ import path from 'node:path';
 import { after, test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 
-import { Random } from '#bench/random.ts';
-import { Shop } from '#bench/traces/shop.ts';
+import { Random } from '#bench/harness/random.ts';
+import { Shop } from '#bench/speed/traces/shop.ts';
 import { toExactJson, fromExactJson } from '../exact-json.ts';
 import type { Span } from '../span.ts';
 import { makeSpan } from '../testdata/spans.ts';

@@ -11,7 +11,7 @@ import { NO_POSTGRES, PASSWORD, startPostgres } from '#bench/harness/postgres.ts
 import type { PostgresServer } from '#bench/harness/postgres.ts';
 import { mountSmallDisk } from '#bench/harness/small-disk.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { createSecrets } from '#bench/real/secrets.ts';
+import { createSecrets } from '#bench/harness/cluster/secrets.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import { systemClock } from '#lib/runtime/clock.ts';

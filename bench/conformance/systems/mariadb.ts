@@ -1,3 +1,0 @@
-import { MARIADB, replicatedMysql } from '../../harness/replicated-mysql.ts';
-
-export const secured = replicatedMysql(MARIADB);

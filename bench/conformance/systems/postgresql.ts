@@ -1,3 +1,0 @@
-import { replicatedPostgres } from '../../harness/replicated-postgres.ts';
-
-export const secured = replicatedPostgres('');

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+
+import { startReplay } from '#lib/detection/service/testdata/replay.ts';
+import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
+import type { Summary } from '#lib/events/projection.ts';
+import { renderText } from '#lib/messages/render.ts';
+import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
+import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
+import type { Ms } from '#lib/model/time.ts';
+
+import type { Verdict } from '#bench/harness/cluster/write-judge.ts';
+
+import { requestOf } from './recording.ts';
+import type { Recording, Response } from './recording.ts';
+
+const SAMPLE_MS: Ms = 500;
+/** If less was recorded before the fault, the last responses of that time fill the gap. */
+const WARM_UP_MS: Ms = 10_000;
+/** A check says how far it came just before its timeout. */
+const SLOWEST_CHECK_MS: Ms = 2900;
+const ABSENT: Reply = { afterMs: 1, outcome: 'http-status', status: 404, body: null };
+
+/** The response that was sent nearest in time. Before the fault, it is one that arrived before it, and the same afterwards. */
+const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined => {
+  const sameSide = responses.filter(({ sentAt, afterMs }) => sentAt + afterMs < 0 === tMs < 0);
+  // The first response may be from before the recorder knew the leader.
+  if (tMs < 0 && sameSide.length > 0 && sameSide.every(({ sentAt }) => sentAt > tMs)) return sameSide.at(-1);
+  const distance = ({ sentAt, afterMs }: Response): Ms => Math.max(0, sentAt - tMs, tMs - sentAt - afterMs);
+  return (sameSide.length > 0 ? sameSide : responses).reduce<Response | undefined>(
+    (best, each) => (best === undefined || distance(each) < distance(best) ? each : best),
+    undefined,
+  );
+};
+
+export interface Replayed extends Verdict {
+  readonly summary: Summary;
+}
+
+/** Shows today's Quorate the responses of a recording, on a simulated clock. @returns its verdicts */
+export const replay = ({ config, responses, resets, endMs }: Recording): Replayed[] => {
+  // Seeds would be asked over the real network.
+  assert.doesNotMatch(JSON.stringify(config), /"seeds"/);
+  const byRequest = Map.groupBy(responses, ({ request }) => request);
+  // Any broker of Kafka answers for the whole cluster, whichever member the request is made for.
+  const recordedFor = (target: ProbeTarget): readonly Response[] =>
+    target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'
+      ? responses.filter(({ request }) => request.endsWith(` ${target.request}`))
+      : (byRequest.get(requestOf(target)) ?? []);
+  const respond = (target: ProbeTarget, tMs: Ms): Reply => {
+    const found = nearest(recordedFor(target), tMs);
+    if (found === undefined) return ABSENT;
+    return { ...found, error: found.error ?? '', ...(found.outcome === 'timeout' && { afterMs: Infinity }) };
+  };
+  const serve = (target: ClientTarget, tMs: Ms): ClientResult => {
+    const results = byRequest.get(requestOf(target))?.filter(({ body }) => body !== null);
+    const found = nearest(results ?? [], tMs);
+    if (found === undefined) return { outcome: 'denied', did: 'connect', error: 'it wasn’t recorded' };
+    const result = ClientResultSchema.parse(JSON.parse(found.body ?? ''));
+    return { durationMs: Math.min(found.afterMs, SLOWEST_CHECK_MS), ...result };
+  };
+  const fromMs =
+    Math.ceil(Math.min(-WARM_UP_MS, ...responses.map(({ sentAt }) => sentAt)) / SAMPLE_MS) * SAMPLE_MS;
+  const { watch, tMs, step, stop } = startReplay(
+    { config: JSON.stringify(config), respond, serve, killed: resets },
+    () => undefined,
+    { fromMs },
+  );
+  const verdicts: Replayed[] = [];
+  try {
+    while (tMs() < endMs) {
+      step();
+      const status =
+        tMs() % SAMPLE_MS === 0 ? watch.services.detection.changesSince(0).clusters[0]?.status : undefined;
+      if (status === undefined) continue;
+      const { level, sentence, findings = [], quorum } = status;
+      const margin = quorum?.margin.pessimistic ?? null;
+      const { clusters, nodes } = watch.state.projection();
+      const summary = clusterSummary(clusters.get(status.id) ?? status, (id) => nodes.get(id));
+      verdicts.push({
+        at: tMs(),
+        level,
+        sentence: renderText(sentence, 'en'),
+        why: '',
+        findings,
+        margin,
+        summary,
+      });
+    }
+  } finally {
+    stop();
+  }
+  return verdicts;
+};

@@ -1,0 +1,3 @@
+import { MYSQL, replicatedMysql } from '#bench/harness/replicated-mysql.ts';
+
+export const secured = replicatedMysql(MYSQL);

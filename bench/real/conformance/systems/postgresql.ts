@@ -1,0 +1,3 @@
+import { replicatedPostgres } from '#bench/harness/replicated-postgres.ts';
+
+export const secured = replicatedPostgres('');

@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { Random } from '#bench/harness/random.ts';
+
+import { failuresOf } from './report.ts';
+import { play } from './run.ts';
+import { drawScenario } from './scenario.ts';
+
+const WORLDS = 100;
+/** Usually enough for two faults. */
+const END_MS = 35_000;
+
+/** Seeds of worlds with a single group. One world with forty groups takes as long as all of these together. */
+const smallSeeds = (count: number): number[] => {
+  const seeds: number[] = [];
+  for (let seed = 1; seeds.length < count; seed += 1) {
+    const { seats } = drawScenario(new Random(seed));
+    if (new Set(seats.flatMap(({ group }) => group?.id ?? [])).size === 1) seeds.push(seed);
+  }
+  return seeds;
+};
+
+test('the monitor makes no plainly false claim, whatever fails', async () => {
+  const outcomes = await Array.fromAsync(smallSeeds(WORLDS), (seed) => play(seed, { endMs: END_MS }));
+  assert.deepEqual(outcomes.flatMap(failuresOf), []);
+});
+
+test('the same seed gives the same world, faults and claims', async () => {
+  const transcript = async (): Promise<string[]> => {
+    const lines: string[] = [];
+    await play(7, { endMs: END_MS, write: (line) => lines.push(line) });
+    return lines;
+  };
+  assert.deepEqual(await transcript(), await transcript());
+});
+
+test('an observer prevents false claims that the monitor alone can’t avoid', async () => {
+  for (const seed of [3, 14]) {
+    assert.notDeepEqual((await play(seed)).falseClaims, []);
+    assert.deepEqual((await play(seed, { isObserved: true })).falseClaims, []);
+  }
+  const outcomes = await Array.fromAsync(smallSeeds(10), (seed) =>
+    play(seed, { endMs: END_MS, isObserved: true }),
+  );
+  assert.deepEqual(outcomes.flatMap(failuresOf), []);
+});

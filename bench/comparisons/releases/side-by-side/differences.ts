@@ -1,0 +1,57 @@
+/** What happens in a step: an operation that harms nothing, trouble on the monitor's path, or a real failure. */
+export type Kind = 'harmless' | 'path' | 'failure';
+
+/** An alert that a receiver got during a step. */
+export interface Sent {
+  readonly name: string;
+  readonly severity: string;
+  /** Empty for an alert about Quorate itself. */
+  readonly cluster: string;
+  readonly node: string;
+  readonly summary: string;
+  /** Since the step began. */
+  readonly afterSeconds: number;
+  /** Whether its end was sent, too. */
+  readonly isResolved: boolean;
+}
+
+export interface Differences {
+  readonly onlyOurs: readonly Sent[];
+  readonly onlyTheirs: readonly Sent[];
+  /** What this build does worse than the other. */
+  readonly regressions: readonly string[];
+}
+
+const keyOf = ({ name, severity, cluster, node }: Sent): string =>
+  JSON.stringify([name, severity, cluster, node]);
+
+/** An alert that fired twice needs two counterparts. */
+const unmatched = (sent: readonly Sent[], others: readonly Sent[]): Sent[] => {
+  const counterparts = Map.groupBy(others, keyOf);
+  return sent.filter((each) => counterparts.get(keyOf(each))?.pop() === undefined);
+};
+
+const isPage = ({ severity }: Sent): boolean => severity === 'critical';
+
+/** The pages about clusters for which the others have none, under whatever name. */
+const onlyPaged = (sent: readonly Sent[], others: readonly Sent[]): Sent[] =>
+  sent.filter(
+    (each) => isPage(each) && !others.some((other) => isPage(other) && other.cluster === each.cluster),
+  );
+
+/** Compares what this build and another have sent in one step. */
+export const differencesOf = (kind: Kind, ours: readonly Sent[], theirs: readonly Sent[]): Differences => {
+  const isLeftFiring = ({ isResolved }: Sent): boolean => !isResolved;
+  const named = (what: string, sent: readonly Sent[]): string[] =>
+    sent.map(({ name, cluster }) => `${what}: ${name} ${cluster}`.trim());
+  return {
+    onlyOurs: unmatched(ours, theirs),
+    onlyTheirs: unmatched(theirs, ours),
+    regressions: [
+      ...(kind === 'failure'
+        ? named('lost page', onlyPaged(theirs, ours))
+        : named('new false page', onlyPaged(ours, theirs))),
+      ...named('left firing', onlyPaged(ours.filter(isLeftFiring), theirs.filter(isLeftFiring))),
+    ],
+  };
+};

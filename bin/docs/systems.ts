@@ -40,7 +40,7 @@ const summaryOf = (id: string): string[] => {
 
 export const systemsPage = (): string =>
   page('Systems', [
-    'To monitor a cluster, open the page of its system and copy the configuration. Each page also says what Quorate reads, and lists the settings that decide whether the system accepts writes. With `system: auto`, the default, Quorate detects the system.',
+    'To monitor a cluster, open the page of its system and copy the configuration. Each page also lists the settings that decide whether the system accepts writes. With `system: auto`, the default, Quorate detects the system.',
     'The systems aren’t equally well proven. The last four columns are from the [conformance suite](../reference/conformance.md), which breaks a real cluster in many ways while the system’s own client writes. An **experimental** system was never run: Quorate reads it by its documentation and source alone. Versions that aren’t listed were never tried.',
     table(
       [
@@ -59,7 +59,7 @@ export const systemsPage = (): string =>
         ...summaryOf(id),
       ]),
     ),
-    '[Load on your clusters](../load.md) says how many requests a member gets. They may add lines to its log. How many lines was measured only where the page says so. [Where credentials go](../credentials.md) lists what each system gets.',
+    '[Load on your clusters](../load.md) says how many requests a member gets, and [Footprint](../reference/footprint.md) what they are and what they leave in its log. [Where credentials go](../credentials.md) lists what each system gets.',
     'Quorate also monitors the nodes of [Kubernetes](kubernetes.md), anything that [answers HTTP or TCP](../heartbeats.md) or [pushes heartbeats](../heartbeats.md#pushed-heartbeats), and [clusters of which it has only the metrics](../clusters-from-metrics.md).',
   ]);
 

@@ -1,7 +1,7 @@
 // The built product with a real API server and a real etcd. This script writes the objects in place of controllers and kubelets.
 //   npm run prove -- pods
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -27,6 +27,8 @@ const SETTLE_MS = 45_000;
 const PACE_MS = 80;
 /** Until the threads have dropped the label sets of replaced members. */
 const REST_MS = 150_000;
+/** The state of an address is kept for up to two hours, and samples stay in memory for less. */
+const SKIPPED_HOURS = 3;
 
 enterNamespace(true);
 if (!isInNamespace()) throw new Error('it needs a network namespace of its own');
@@ -101,7 +103,14 @@ void test('many pods', async (t) => {
   };
 
   await t.test('after many replaced pods, a dead one still pages', async () => {
-    const env = { NODE_OPTIONS: `--require ${import.meta.dirname}/live-memory.cjs`, LIVE_MEMORY: folder };
+    const env = {
+      NODE_OPTIONS: ['live-memory', 'skipped-hours']
+        .map((name) => `--require ${import.meta.dirname}/${name}.cjs`)
+        .join(' '),
+      LIVE_MEMORY: folder,
+      SKIPPED_HOURS: `${folder}/hours.json`,
+    };
+    writeFileSync(env.SKIPPED_HOURS, '[]');
     // Samples fill memory in any case, so a second instance monitors as many members that stay where they are.
     const clusters = Array.from({ length: CLUSTERS }, (_, i) => ({
       name: `db${i}`,
@@ -126,6 +135,17 @@ void test('many pods', async (t) => {
     console.log(`live MB above the calm instance, after every 1,000 pods: ${excess.join(', ')}`);
     console.log(
       `left after a rest: ${left} MB; resident: ${resident.join(' and ')} MB; alerts sent: ${sent().length}`,
+    );
+    const skips = Array.from({ length: SKIPPED_HOURS }, (_, i) => Date.now() + 10_000 + i * SETTLE_MS);
+    writeFileSync(`${env.SKIPPED_HOURS}.new`, JSON.stringify(skips));
+    renameSync(`${env.SKIPPED_HOURS}.new`, env.SKIPPED_HOURS);
+    const later = await Array.fromAsync(skips, async (at) => {
+      await sleep(at + SETTLE_MS - 1000 - Date.now());
+      return liveMb(product) - liveMb(calm) - (excess[0] ?? 0);
+    });
+    const residentLater = await Promise.all([residentMb(product), residentMb(calm)]);
+    console.log(
+      `left after each further hour: ${later.join(', ')} MB; resident: ${residentLater.join(' and ')} MB`,
     );
     await calm.stop();
     await api.setStatus(crashed(memberAt(0), 'OOMKilled', 137));

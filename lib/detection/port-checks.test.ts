@@ -12,6 +12,15 @@ test('a port that has closed is down after an interval, without a held connectio
   assert.equal(secondsUntilDown(REFUSED), 1);
 });
 
+test('so is an HTTP server that was never seen to close its connection, but not after a single refusal', () => {
+  const { run, count, secondsUntilDown } = playJob(portChecks('pull: {}'));
+  run(30);
+  const results = [REFUSED];
+  run(30, () => results.pop() ?? OK);
+  assert.equal(count('node.down'), 0);
+  assert.equal(secondsUntilDown(REFUSED), 1);
+});
+
 test('a server that counts connections is checked every five seconds at most, and stays up', () => {
   for (const [keys, expected] of [
     ['tcp: {}', [5000, 1000, 1000]],

@@ -83,8 +83,9 @@ export const takeFailure = (
   entry.resets = outcome === 'reset' ? entry.resets + 1 : 0;
   const isSeed = isUnprovenSeed(entry, registry.nodes);
   const witnessed = witnesses.verdictOn(runtime.plan, runtime.lastHeard(), monoAt);
-  // A TCP check holds no connection whose end would show a crash, and asks for nothing but the port.
-  const hasClosed = isPortCheck(spec.target) && (runtime.lastHeard() !== null || runtime.isPaused());
+  // A check may hold no connection whose end would show a crash: many servers close idle ones, and a TCP check has none.
+  const isCheck = spec.deadlineMs !== undefined || isPortCheck(spec.target);
+  const hasClosed = isCheck && (runtime.lastHeard() !== null || runtime.isPaused());
   const isRefusalProof =
     hasClosed || answer.isHeldWorking === true || (!isSeed && hostAnswers(registry, entry, monoAt));
   const isProved = runtime.failed(answer, isRefusalProof, witnessed !== null);

@@ -46,6 +46,6 @@ test('a node that dies while the threads restart is down at its first probe, and
 });
 
 test('a standby’s verdict isn’t kept if it is old, or an observer may still hear the node', () => {
-  assert.notEqual(takeOver(REFUSED, 5, alone(), 120_000).run(1, REFUSED).state, 'down');
+  assert.notEqual(takeOver(REFUSED, 5, alone(), 120_000).run(0.2, REFUSED).state, 'down');
   assert.notEqual(takeOver(REFUSED, 5, alone('observers: [east],')).run(1, REFUSED).state, 'down');
 });

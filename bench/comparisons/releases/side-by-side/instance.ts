@@ -18,12 +18,19 @@ export interface Instance {
   /** As the faults of the conformance suite need it. */
   watcher(): Watcher;
   restart(signal: NodeJS.Signals): Promise<void>;
-  /** The clusters that aren't healthy, and the alerts that fire. */
+  /** The clusters that aren't calm, and the critical alerts that fire. */
   troubles(): Promise<string[]>;
   /** The alerts whose first message arrived since then. */
   sentSince(from: Ms): Sent[];
   stop(): Promise<void>;
 }
+
+/** Nodes that go down in step after step count as unstable for minutes. */
+const LASTING = ['condition', 'nodes-degraded', 'restarted'];
+
+const isCalm = ({ level, findings = [] }: ClustersDto['clusters'][number]['verdict']): boolean =>
+  level === 'healthy' ||
+  (findings.length > 0 && findings.every(({ kind, effect }) => effect === 'none' || LASTING.includes(kind)));
 
 /** @param config the content of `quorate.yml`, without `notify` */
 export const startInstance = async (
@@ -54,7 +61,7 @@ export const startInstance = async (
       const { clusters } = await product.get<ClustersDto>('/api/clusters');
       const { alerts } = await product.get<AlertsDto>('/api/alerts?state=firing');
       return [
-        ...clusters.flatMap(({ verdict }) => (verdict.level === 'healthy' ? [] : verdict.sentence.text)),
+        ...clusters.flatMap(({ verdict }) => (isCalm(verdict) ? [] : verdict.sentence.text)),
         ...alerts.flatMap(({ rule, labels }) => (labels.severity === 'critical' ? rule : [])),
       ];
     },

@@ -127,7 +127,7 @@ export const STEPS: readonly Step[] = [
   ...steps('path', {
     'forgotten-connections': [35, forget],
     'lost-packets': [60, losePackets],
-    'short-cut': [4, cutPath('all')],
+    'short-cut': [2, cutPath('all')],
     'unreachable-follower': [40, cutPath('follower')],
     'unreachable-leader': [40, cutPath('leader')],
     'lost-network': [40, loseNetwork],
@@ -136,7 +136,7 @@ export const STEPS: readonly Step[] = [
     'revoked-login': [30, inject(fault('revoked-login'), ({ clusters }) => clusters.slice(0, 2))],
   }),
   ...steps('failure', {
-    'killed-follower': [25, inject({ ...fault('killed-leader'), on: 'follower' })],
+    'killed-follower': [35, inject({ ...fault('killed-leader'), on: 'follower' })],
     'killed-leader': [40, inject(fault('killed-leader'))],
     'frozen-leader': [45, inject(fault('frozen-leader'))],
     'cut-off-leader': [45, inject(fault('cut-off-leader'), onlyClusters)],

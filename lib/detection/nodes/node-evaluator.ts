@@ -210,8 +210,9 @@ const decide = (options: EvaluatorOptions, entry: MonitoredNode, at: Ms): Decisi
     if (latest.isDown) runtime.missedElsewhere();
   }
   if (entry.withheld) runtime.isMissedByPeers = false;
-  const holds =
-    witnessed === 'pending' || (health.holds(at) && !runtime.isMissedByPeers) || isolation.holds();
+  // Our own delays can make a node look silent, but can't make it refuse connections.
+  const isExcused = health.holds(at) && !runtime.isMissedByPeers && runtime.sign() !== 'refused';
+  const holds = witnessed === 'pending' || isExcused || isolation.holds();
   const decision = runtime.evaluate(at, entry.withheld, holds, isUnreadable(entry, registry.nodes, at));
   // Without a network, nodes keep their last state.
   const isKept = isolation.holds() && entry.decision.state !== 'unknown';

@@ -67,6 +67,19 @@ for (const [stallMs, runMs, withinMs] of STARVATIONS) {
   });
 }
 
+test('a starved monitor waits longer for a silent member, but not for one that refuses connections, unless peers hear it', () => {
+  const stateOf = (refuses: boolean, peersHear: boolean | null) => {
+    const { world, starve, node } = calm();
+    starve(20_000, 400, 1000);
+    Object.assign(world, { silent: new Set(['n3']), refuses, peersHear });
+    starve(20_000, 400, 1000);
+    return node('n3').state;
+  };
+  assert.equal(stateOf(true, null), 'down');
+  assert.notEqual(stateOf(true, true), 'down');
+  assert.notEqual(stateOf(false, null), 'down');
+});
+
 test('a starved monitor has no news of healthy nodes', () => {
   const { starve, run, events } = calm();
   starve(90_000, 450, 50);

@@ -15,7 +15,7 @@ const MEMBERS = ['n1', 'n2', 'n3'];
 const CONFIG = `clusters:
   - name: kv
     system: raft
-    members: [${MEMBERS.map((node, i) => `{ node: ${node}, address: "127.0.0.1:${i + 1}" }`).join()}]
+    members: [${MEMBERS.map((node, i) => `{ node: ${node}, address: "127.0.0.1:${i + 1}", host: h${i} }`).join()}]
 heartbeats:
   - { name: web, interval: 1s, static_configs: [{ targets: ["127.0.0.1:9"], labels: { node: w1 } }] }
   - { name: edge, push: { interval: 1s } }
@@ -28,6 +28,8 @@ export const playStarved = (past: Past | null = null) => {
   const world = {
     /** They neither answer nor push. */
     silent: new Set<string>(),
+    /** Whether the silent ones refuse connections. */
+    refuses: false,
     /** What members say of the silent ones; null: nothing. */
     peersHear: null as boolean | null,
     leader: 'n1' as string | null,
@@ -69,11 +71,11 @@ export const playStarved = (past: Past | null = null) => {
     }),
   });
   const answerTo = ({ node, timeoutMs }: ProbeSpec): ProbeAnswer => {
-    const at = now + (world.silent.has(node) ? timeoutMs : STEP_MS);
+    const at = now + (world.silent.has(node) && !world.refuses ? timeoutMs : STEP_MS);
     const times = { sentAt: now, at, monoAt: at };
     const body = Buffer.from(JSON.stringify(statusOf(node)));
     return world.silent.has(node)
-      ? { ...times, outcome: 'timeout', rttMs: null, error: 'no answer', body: null, status: null }
+      ? { ...times, outcome: world.refuses ? 'refused' : 'timeout', rttMs: null, error: 'no answer', body: null, status: null }
       : { ...times, outcome: 'ok', rttMs: STEP_MS, error: null, body, status: 200 };
   };
   const push = (): void => {

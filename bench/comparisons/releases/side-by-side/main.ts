@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util';
 
 import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { gapsIn } from '#bench/real/conformance/outcome.ts';
 import { say } from '#bench/real/conformance/scene.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -55,6 +56,15 @@ const firstPages = (sent: readonly Sent[]): string =>
     .toSorted()
     .join(', ') || 'none';
 
+/** For how long each cluster's own client couldn't write, which shows whether a page about writes was true. */
+const longestGaps = ({ clusters }: World, from: Ms): string =>
+  clusters
+    .map(({ operator: { system, writes } }) => {
+      const gaps = gapsIn(writes.filter(({ to }) => to > from));
+      return `${system.id} ${Math.round(Math.max(0, ...gaps.map((gap) => gap.to - gap.from)) / 1000)} s`;
+    })
+    .join(', ');
+
 /** Prints how a pair differed in a step. @returns the regressions */
 const report = ({ kind }: Step, pair: Pair, from: Ms): readonly string[] => {
   const [ours, theirs] = [pair.ours.sentSince(from), pair.theirs.sentSince(from)];
@@ -86,6 +96,8 @@ const regressions: string[] = [];
     await repair?.();
     const troubles = await awaitCalm(world);
     console.log(`\n## ${step.name} (${step.kind})\n`);
+    // The clients share Quorate's path.
+    if (step.kind !== 'path') console.log(`- Longest gaps in writes: ${longestGaps(world, from)}.`);
     for (const pair of world.pairs)
       regressions.push(...report(step, pair, from).map((each) => `${step.name}, ${pair.title}: ${each}`));
     if (troubles.length > 0) console.log(`- Not calm again: ${troubles.join(' ')}`);

@@ -32,7 +32,7 @@ type Said = 'ok' | 'refused' | 'nothing';
 
 /** A monitor with scripted probe results. It has no clock except the times of its inputs. */
 const begin = (
-  probeResults: (node: string, at: Ms) => Said,
+  probeResults: (node: string, at: Ms, endpoint: string) => Said,
   {
     past = null,
     from = 0,
@@ -52,8 +52,8 @@ const begin = (
   let pulse = 0;
 
   const instant = (): Instant => ({ wall: EPOCH + now, mono: now });
-  const request = ({ key, node, timeoutMs }: ProbeSpec): void => {
-    const said = probeResults(node, now);
+  const request = ({ key, node, endpoint, timeoutMs }: ProbeSpec): void => {
+    const said = probeResults(node, now, endpoint);
     const sentAt = EPOCH + now;
     const at = now + (said === 'nothing' ? timeoutMs : STEP_MS);
     const body = { header: { member_id: node.slice(1) }, leader: '1', raftTerm: '2', raftIndex: '9' };
@@ -188,6 +188,21 @@ test('a killed member is certainly down as soon as it refuses connections', () =
     '20.0 node.down: n3 is down: its host responds, but the process refuses connections.',
     '20.1 quorum.at-risk: kv can’t tolerate another failure.',
   ]);
+});
+
+test('the peers of a suspect member are asked every second, also after a late tick', () => {
+  for (const blockedMs of [0, 50, 100, 150, 200, 250]) {
+    const isSilent = from(20_000);
+    const askedAt: Ms[] = [];
+    const { run, block } = begin((node, at, endpoint) => {
+      if (node === 'n2' && endpoint === 'metrics' && at >= 24_000) askedAt.push(at);
+      return isSilent(node, at) ? 'nothing' : 'ok';
+    });
+    run(19_360);
+    block(blockedMs);
+    run(8640 - blockedMs);
+    assert.ok(askedAt.length >= 4, `after ${blockedMs} ms: ${askedAt.join(', ')}`);
+  }
 });
 
 test('a pushed heartbeat does not prove that the host of a probed node responds', () => {

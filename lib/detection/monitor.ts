@@ -191,10 +191,10 @@ export const createMonitor = ({
       for (const { key } of held.due(at.mono)) output.endWait(key);
       if (pushes.refresh(at.mono)) planning.outdate();
     }
-    const isDue = at.mono - evaluatedAt >= EVALUATION_MS;
+    const isDue = isFull || at.mono - evaluatedAt >= EVALUATION_MS;
     if (isDue) evaluatedAt = at.mono;
     // Clusters must not be evaluated with the node states from before an observer fell silent or returned.
-    if (witnesses.hasChanged(at.mono) || isDue || (isFull && isolation.isIsolated())) {
+    if (witnesses.hasChanged(at.mono) || isDue) {
       isolation.evaluate(at);
       nodeEvaluator.round(at, isFull, isBehind);
     }

@@ -4,13 +4,12 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { serve } from '#lib/engine/testdata/servers.ts';
-
 import { startAlertmanager } from '#bench/harness/alertmanager.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startPostgres } from '#bench/harness/postgres.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 /**
  * Compares with Alertmanager who is notified after a receiver is edited, and how long a critical alert waits behind

@@ -4,9 +4,6 @@ import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
-import type { ClusterRowDto } from '#lib/status/schema.ts';
-
 import { etcdCommand, etcdOn } from '#bench/harness/etcd-command.ts';
 import { createHosts } from '#bench/harness/hosts.ts';
 import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
@@ -15,6 +12,8 @@ import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 /**
  * Runs Patroni on etcd on three hosts that also have checks by name. Each fault must give one incident and one page that

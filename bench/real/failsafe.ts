@@ -4,15 +4,15 @@ import { parseArgs } from 'node:util';
 
 import { Client } from 'pg';
 
-import type { ClusterDto } from '#lib/status/schema.ts';
-
+import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
+import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
 import { etcdCommand, etcdOn } from '#bench/harness/etcd-command.ts';
 import { enterNamespace } from '#bench/harness/namespace.ts';
 import { prepare, settingsOf } from '#bench/harness/patroni.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
-import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
+
 import { system as patroni } from './systems/plain/patroni.ts';
 
 /**

@@ -2,30 +2,29 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
+import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
+import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { enterNamespace } from '#bench/harness/namespace.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { requestTo } from '#lib/consensus/readings/adapter.ts';
 import type { Endpoint, MemberAccess } from '#lib/consensus/readings/adapter.ts';
 import { bodyOf } from '#lib/consensus/readings/body.ts';
 import { evaluateAll, familiesOf } from '#lib/consensus/readings/rules.ts';
 import type { JsonValue } from '#lib/consensus/readings/rules.ts';
-import { createProber } from '#lib/systems/service/probers.ts';
 import { onlyNames } from '#lib/metrics/exposition/families.ts';
+import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
-import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { systemOf } from '#lib/systems/registry.ts';
+import { createProber } from '#lib/systems/service/probers.ts';
 import type { System } from '#lib/systems/system.ts';
 import { NUMBER } from '#lib/systems/testdata/recording.ts';
 import type { Recording } from '#lib/systems/testdata/recording.ts';
 
-import { enterNamespace } from '#bench/harness/namespace.ts';
-import { eventually } from '#bench/harness/wait.ts';
-
-import { startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
-import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
-import type { RealSystem } from '#bench/harness/cluster/system.ts';
 import { followTruth } from './systems/truth.ts';
 import type { Truth } from './systems/truth.ts';
 

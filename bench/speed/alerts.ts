@@ -5,15 +5,13 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
-import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-
+import { median } from '#bench/comparisons/prometheus/peers.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
-
-import { median } from '#bench/comparisons/prometheus/peers.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
 
 /**
  * How long the first page of very many active alerts takes, while they are evaluated or sent again and a receiver is

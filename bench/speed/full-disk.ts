@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import type { ClustersDto } from '#lib/status/schema.ts';
-
 import { startEtcd } from '#bench/harness/etcd.ts';
 import { mountSmallDisk } from '#bench/harness/small-disk.ts';
+import type { ClustersDto } from '#lib/status/schema.ts';
+
 import { watchNode } from '../../e2e/watched-node.ts';
 
 /** How long `QuorumLost` takes after two of three etcd members are killed, with a healthy and with a full disk. */

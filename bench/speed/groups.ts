@@ -3,14 +3,12 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { availableParallelism } from 'node:os';
 
+import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { startKafkaNode } from '#lib/systems/kafka/testdata/kafka-node.ts';
 import type { KafkaState } from '#lib/systems/kafka/testdata/kafka-node.ts';
-
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
-
-import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
 
 /**
  * Measures the CPU time of Quorate while it monitors 10,000 partitions or queues at the usual interval: if nothing changes, and

@@ -2,12 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { chromium } from '@playwright/test';
 
+import { median } from '#bench/comparisons/prometheus/peers.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { IncidentsDto } from '#lib/incidents/api/schema.ts';
 
 import { startFleet } from '../../e2e/simulated-fleet.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { median } from '#bench/comparisons/prometheus/peers.ts';
 
 /**
  * How pages load while a zone of 30 clusters is down: the time to the incident's headline against that of the Alerts

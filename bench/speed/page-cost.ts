@@ -4,11 +4,11 @@ import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import type { Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { openPage } from '../../e2e/open-page.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { pushFleet } from '../../e2e/pushed-fleet.ts';
 
 /**

@@ -6,15 +6,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { cpuOf } from '#bench/comparisons/prometheus/peers.ts';
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { fittedRange } from '#lib/model/fitted-range.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { NodesDto, TimelineDto } from '#lib/status/schema.ts';
-
-import { freePort } from '#bench/harness/ports.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { cpuOf } from '#bench/comparisons/prometheus/peers.ts';
 
 /**
  * `timeline.ts [BUILT_CHECKOUT]`: the CPU time of the Overview's timeline after 500 and after 5,000 replaced pods, all

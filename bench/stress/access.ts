@@ -5,6 +5,9 @@ import { connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { openAccounts } from '#lib/accounts/accounts.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { routes } from '#lib/engine/api/routes.ts';
@@ -15,10 +18,6 @@ import { accessOf } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
 import type { Role, Scope } from '#lib/model/rights/role.ts';
 import { openObjects } from '#lib/storage/objects.ts';
-
-import { freePort } from '#bench/harness/ports.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
 
 /**
  * Sends each route, page and push port a request of each kind of sender, on the built product with accounts, and prints

@@ -5,13 +5,12 @@ import path from 'node:path';
 
 import { compressSync } from 'snappy';
 
-import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
-
 import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { Random } from '#bench/harness/random.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 
 /**
  * Writes 50,000 samples per second, kills Quorate again and again, and compares every sample that was acknowledged with

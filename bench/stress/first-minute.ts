@@ -7,9 +7,8 @@ import { chromium } from '@playwright/test';
 import type { Browser } from '@playwright/test';
 import { z } from 'zod';
 
-import type { EventsDto } from '#lib/events/api/schema.ts';
-
 import { startProduct } from '#bench/harness/product.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 const count = z.coerce.number().int();
 const { starts, busy, seconds } = z

@@ -9,10 +9,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { z } from 'zod';
 
+import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 import { serveNames } from '#lib/runtime/network/testdata/name-server.ts';
-
-import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
 
 /** `names.ts [BUILT_CHECKOUT]`: while DNS drops the queries for 200 names, other nodes stay up and messages arrive. */
 

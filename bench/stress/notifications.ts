@@ -8,14 +8,13 @@ import { parseArgs } from 'node:util';
 
 import { z } from 'zod';
 
-import { serve } from '#lib/engine/testdata/servers.ts';
-
+import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { Random } from '#bench/harness/random.ts';
-import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
 
 /**
  * Makes alerts fire and resolve, kills Quorate with SIGKILL around the sending of their messages, and starts it again.

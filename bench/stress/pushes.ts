@@ -6,11 +6,10 @@ import { gzipSync } from 'node:zlib';
 
 import { compressSync } from 'snappy';
 
-import { messageOf } from '#lib/model/message-of.ts';
-
 import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
+import { messageOf } from '#lib/model/message-of.ts';
 
 import { createMemoryCap, serveAfter } from './limits/confined.ts';
 import { startNodes } from './limits/nodes.ts';

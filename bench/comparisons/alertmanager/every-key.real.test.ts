@@ -6,12 +6,12 @@ import { test } from 'node:test';
 
 import { parse } from 'yaml';
 
+import { hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
+import { textsIn } from '#lib/alerting/config/notify-templates.ts';
 import { RECEIVER_TYPES } from '#lib/alerting/receivers/registry.ts';
 import { startDestinations } from '#lib/alerting/receivers/testdata/destinations.ts';
 import { eventually, send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { loadConfig } from '#lib/settings/load.ts';
-import { textsIn } from '#lib/alerting/config/notify-templates.ts';
-import { hasAlertmanager, startAlertmanager } from '#bench/harness/alertmanager.ts';
 
 type Destinations = Awaited<ReturnType<typeof startDestinations>>;
 

@@ -1,8 +1,7 @@
 import { ALERTMANAGER_URL } from '#bench/harness/alertmanager.ts';
+import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import type { Product } from '#bench/harness/product.ts';
-
-import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
 
 /**
  * Starts Quorate with an `alertmanager.yml` as its `notify` block.

@@ -1,4 +1,5 @@
 import type { Random } from '#bench/harness/random.ts';
+
 import { FLUSH_MS, HAND_OVER_MS, RESOLVE_TIMEOUT_SLOTS, SLOT_MINUTES, SLOT_MS, SLOTS } from './timing.ts';
 
 /** Generates routing trees, and knows what they mean without any of Quorate's code. */

@@ -1,4 +1,5 @@
 import type { Random } from '#bench/harness/random.ts';
+
 import { CONDITIONS, LABEL_VALUES } from './routing.ts';
 import type { Condition, Labels } from './routing.ts';
 import { RESOLVE_TIMEOUT_SLOTS, SLOT_MS, SLOTS } from './timing.ts';

@@ -1,6 +1,6 @@
 import { startAlertmanager } from '#bench/harness/alertmanager.ts';
-
 import { Random } from '#bench/harness/random.ts';
+
 import { judge } from './causes.ts';
 import type { Verdict } from './causes.ts';
 import { canonical, startInbox, transcriptOf } from './inbox.ts';

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { startEtcd } from '#bench/harness/etcd.ts';
 import { startNodeExporter } from '#bench/harness/prometheus.ts';
 import { eventually } from '#bench/harness/wait.ts';
+
 import { createFront } from './front.ts';
 import { loopbackHost } from './hosts.ts';
 

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { NodesDto } from '#lib/status/schema.ts';
-
 import { freePort } from '#bench/harness/ports.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
+
 import { counterOf, median, serve, shareOfCore, shown, startQuorate } from './peers.ts';
 
 const NODES = 10_000;

@@ -5,10 +5,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { z } from 'zod';
 
-import type { Ms } from '#lib/model/time.ts';
-
 import { freePort } from '#bench/harness/ports.ts';
 import { startProgram } from '#bench/harness/program.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { cpuOf, serve } from './peers.ts';
 import { QUERIES } from './query-set.ts';

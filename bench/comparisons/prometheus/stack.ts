@@ -4,6 +4,7 @@ import { stringify } from 'yaml';
 
 import { startAlertmanager } from '#bench/harness/alertmanager.ts';
 import { startServer } from '#bench/harness/program.ts';
+
 import type { Fleet } from './fleet.ts';
 import { startPrometheus } from './peers.ts';
 import type { Peer } from './peers.ts';

@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { startProduct } from '#bench/harness/product.ts';
 import type { ProductOptions } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+
 import { median, serveTargets } from './peers.ts';
 
 const ROUNDS = 5;

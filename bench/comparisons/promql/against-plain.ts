@@ -1,9 +1,9 @@
-import type { SeriesPoints } from '#lib/model/series/sample.ts';
-import { labelsKey } from '#lib/model/series/labels.ts';
+import { Random } from '#bench/harness/random.ts';
 import { enableFeatures } from '#lib/model/series/features.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 
-import { Random } from '#bench/harness/random.ts';
 import { compareAnswers } from './compare.ts';
 import { FROM, makeDataSet, makeHistograms, onEdges, TO } from './data-set.ts';
 import { EXPERIMENTAL, QueryGenerator } from './generator.ts';

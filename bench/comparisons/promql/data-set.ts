@@ -1,12 +1,11 @@
+import type { Random } from '#bench/harness/random.ts';
+import type { Disk } from '#lib/metrics/service/journal-writer.ts';
+import type { Samples } from '#lib/metrics/service/samples.ts';
 import { CUSTOM_SCHEMA, NO_BUCKETS } from '#lib/model/series/histogram.ts';
 import type { Histogram, SampleValue } from '#lib/model/series/histogram.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
-import type { Disk } from '#lib/metrics/service/journal-writer.ts';
-import type { Samples } from '#lib/metrics/service/samples.ts';
-
-import type { Random } from '#bench/harness/random.ts';
 
 /**
  * Time range of the data. All sample timestamps have the same remainder, and queries use another one, so that no

@@ -1,3 +1,4 @@
+import { Random } from '#bench/harness/random.ts';
 import { enableFeatures } from '#lib/model/series/features.ts';
 
 import { compareAnswers } from './compare.ts';
@@ -8,7 +9,6 @@ import type { Metrics } from './generator.ts';
 import { startPeer } from './peer.ts';
 import type { PeerAnswer } from './peer.ts';
 import { openStore } from './store.ts';
-import { Random } from '#bench/harness/random.ts';
 
 export interface Difference {
   /** The version of the installed Prometheus, and its features. */

@@ -3,11 +3,10 @@ import { writeFileSync } from 'node:fs';
 
 import { compress } from 'snappy';
 
-import type { SeriesPoints } from '#lib/model/series/sample.ts';
-import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
-
 import { isMissing } from '#bench/harness/program.ts';
 import { servePrometheus } from '#bench/harness/prometheus.ts';
+import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
+import type { SeriesPoints } from '#lib/model/series/sample.ts';
 
 /** Whether Prometheus and promtool are installed. */
 export const hasPeer = (): boolean => ['prometheus', 'promtool'].every((command) => !isMissing(command));

@@ -4,17 +4,17 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 
+import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
+import { Random } from '#bench/harness/random.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 
-import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
 import { createFleet } from './fleet.ts';
 import { startMonitors } from './monitors.ts';
 import { reportOf } from './report.ts';
 import type { Fault } from './report.ts';
 import { NOISE, OUTAGES, PARTIAL_FAULTS } from './roles.ts';
 import type { Role } from './roles.ts';
-import { Random } from '#bench/harness/random.ts';
 
 /**
  * Quorate and Prometheus watch the same 39 HTTP nodes, of which 24 break. Who reports what, and how soon?

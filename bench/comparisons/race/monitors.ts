@@ -7,9 +7,8 @@ import { json } from 'node:stream/consumers';
 import { stringify } from 'yaml';
 import { z } from 'zod';
 
-import type { Ms } from '#lib/model/time.ts';
-
 import { startProgram } from '#bench/harness/program.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /** Runs Quorate, and Prometheus with the blackbox exporter and Alertmanager. Their ports are free in the namespace. */
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import type { Random } from '#bench/harness/random.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Random } from '#bench/harness/random.ts';
 import type { FleetNode } from './fleet.ts';
 import type { Behavior } from './node.ts';
 

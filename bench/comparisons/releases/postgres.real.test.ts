@@ -10,6 +10,7 @@ import { gunzipSync } from 'node:zlib';
 
 import { extract } from 'tar';
 
+import { NO_POSTGRES, PASSWORD, startPostgres } from '#bench/harness/postgres.ts';
 import { maskedText } from '#lib/config/masked-text.ts';
 import { createBackups } from '#lib/data-folder/backup/backups.ts';
 import { assertStateNotLeftBehind } from '#lib/data-folder/first-copy.ts';
@@ -17,7 +18,6 @@ import { startEngine } from '#lib/engine/boot.ts';
 import { eventually, send } from '#lib/engine/testdata/quorate.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 import { readConfig } from '#lib/settings/config-manager.ts';
-import { NO_POSTGRES, PASSWORD, startPostgres } from '#bench/harness/postgres.ts';
 
 import { assertOpensWhole } from './opens-whole.ts';
 import { createClient, RECORDINGS, startScene } from './scene.ts';

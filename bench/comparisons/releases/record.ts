@@ -9,9 +9,9 @@ import { gzipSync } from 'node:zlib';
 
 import { create } from 'tar';
 
-import { eventually } from '#lib/engine/testdata/quorate.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
+import { eventually } from '#lib/engine/testdata/quorate.ts';
 
 import { storeAccounts, storeEverything } from './contents.ts';
 import { commandLine, configNames, interfaceNames, metricNames } from './interfaces.ts';

@@ -1,12 +1,11 @@
 import { statfsSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 
-import type { Ms } from '#lib/model/time.ts';
-
-import { eventually } from '#bench/harness/wait.ts';
 import type { Operator } from '#bench/harness/cluster/operator.ts';
 import type { Approach } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { MIB, repeat, resizeDisk } from './injections.ts';
 

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TestContext } from 'node:test';
 
-import { createHosts } from '#bench/harness/hosts.ts';
-import { startReceiver } from '#bench/harness/receiver.ts';
-import { delaySyncs, STALLED_MS, STRACE } from '#bench/harness/slow-disk.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { secured } from './systems/etcd.ts';
 import { missingFor } from '#bench/harness/cluster/cluster.ts';
 import { Monitor } from '#bench/harness/cluster/monitor.ts';
 import { Operator } from '#bench/harness/cluster/operator.ts';
 import { createSecrets } from '#bench/harness/cluster/secrets.ts';
 import { WRITER } from '#bench/harness/cluster/secured-system.ts';
+import { createHosts } from '#bench/harness/hosts.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { delaySyncs, STALLED_MS, STRACE } from '#bench/harness/slow-disk.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
+import { secured } from './systems/etcd.ts';
 import { noticesOf, notifyAtOnce } from './notices.ts';
 import { criticalAt } from './outcome.ts';
 

@@ -1,15 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { Ms } from '#lib/model/time.ts';
-
-import { forgetConnections } from '#bench/harness/forget-connections.ts';
-import { STALLED_MS } from '#bench/harness/slow-disk.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { YEAR_MS } from '#bench/harness/cluster/operator.ts';
 import type { Operator } from '#bench/harness/cluster/operator.ts';
 import type { SecuredSystem } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { forgetConnections } from '#bench/harness/forget-connections.ts';
+import { STALLED_MS } from '#bench/harness/slow-disk.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import * as inject from './injections.ts';
 import type { Injection, Repair } from './injections.ts';

@@ -5,12 +5,11 @@ import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect, createSecureContext } from 'node:tls';
 
-import type { Ms } from '#lib/model/time.ts';
-
-import { delaySyncs } from '#bench/harness/slow-disk.ts';
 import type { Operator } from '#bench/harness/cluster/operator.ts';
 import { MAX_CONNECTIONS } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { delaySyncs } from '#bench/harness/slow-disk.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 export type Repair = () => unknown;
 

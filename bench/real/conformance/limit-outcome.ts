@@ -1,8 +1,7 @@
+import type { Approach } from '#bench/harness/cluster/secured-system.ts';
 import { LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { systemOf } from '#lib/systems/registry.ts';
-
-import type { Approach } from '#bench/harness/cluster/secured-system.ts';
 
 import { CAUSES, STEPS } from './claims.ts';
 import { idOf, standingIn } from './explanation.ts';

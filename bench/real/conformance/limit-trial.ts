@@ -1,7 +1,6 @@
+import { eventually } from '#bench/harness/wait.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { RisksDto } from '#lib/risks/api/schema.ts';
-
-import { eventually } from '#bench/harness/wait.ts';
 
 import { approach, BALLAST, FILL_MS, startExporter, useFirstShare } from './approach.ts';
 import { withLimit } from './limit-outcome.ts';

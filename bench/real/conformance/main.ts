@@ -2,6 +2,12 @@ import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
+import { createSecrets } from '#bench/harness/cluster/secrets.ts';
+import type { Secured } from '#bench/harness/cluster/secured-system.ts';
+import { NFT } from '#bench/harness/hosts.ts';
+import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
+import { STRACE } from '#bench/harness/slow-disk.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
@@ -17,12 +23,6 @@ import type { Results } from './results.ts';
 import { say, startCluster } from './scene.ts';
 import type { Cluster } from './scene.ts';
 import { runTrial } from './trial.ts';
-import { NFT } from '#bench/harness/hosts.ts';
-import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
-import { STRACE } from '#bench/harness/slow-disk.ts';
-import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
-import { createSecrets } from '#bench/harness/cluster/secrets.ts';
-import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 
 /**
  * Gives real systems the same faults, and judges Quorate by the writes of each system's own client. It prints a table, and

@@ -1,7 +1,6 @@
-import type { Ms } from '#lib/model/time.ts';
-
 import { claimOf, judge } from '#bench/harness/cluster/write-judge.ts';
 import type { Verdict, Write } from '#bench/harness/cluster/write-judge.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /** If every write fails for this long, that is an outage, and a critical alert must have arrived. */
 export const ALERT_MS: Ms = 20_000;

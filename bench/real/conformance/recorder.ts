@@ -1,8 +1,8 @@
 import { Worker } from 'node:worker_threads';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { COMPILE_CACHE } from '#bench/harness/cluster/monitor.ts';
 import type { Write } from '#bench/harness/cluster/write-judge.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 import type { Period } from './outcome.ts';
 import type { Listed, Recording, Reset, Response } from './recording.ts';

@@ -2,11 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
+import type { Write } from '#bench/harness/cluster/write-judge.ts';
 import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import type { Write } from '#bench/harness/cluster/write-judge.ts';
 
 /** What a member responded to one request. */
 export interface Response extends Pick<ProbeAnswer, 'outcome' | 'status' | 'error' | 'accepted'> {

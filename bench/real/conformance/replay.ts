@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 
+import type { Verdict } from '#bench/harness/cluster/write-judge.ts';
 import { startReplay } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
@@ -9,8 +10,6 @@ import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import type { Verdict } from '#bench/harness/cluster/write-judge.ts';
 
 import { requestOf } from './recording.ts';
 import type { Recording, Response } from './recording.ts';

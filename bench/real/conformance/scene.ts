@@ -1,15 +1,14 @@
 import { loadavg } from 'node:os';
 
-import type { Ms } from '#lib/model/time.ts';
-
-import { createHosts } from '#bench/harness/hosts.ts';
-import type { Product } from '#bench/harness/product.ts';
-import { startReceiver } from '#bench/harness/receiver.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { Monitor } from '#bench/harness/cluster/monitor.ts';
 import { Operator } from '#bench/harness/cluster/operator.ts';
 import { createSecrets } from '#bench/harness/cluster/secrets.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
+import { createHosts } from '#bench/harness/hosts.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import { mountDisk } from './injections.ts';
 import { noticesOf, notifyAtOnce } from './notices.ts';

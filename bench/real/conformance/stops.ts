@@ -1,10 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { MaintenanceDto, StopAnswerDto } from '#lib/maintenance/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { eventually } from '#bench/harness/wait.ts';
-import type { Member } from '#bench/harness/cluster/system.ts';
 
 import { ALERT_MS, gapsIn } from './outcome.ts';
 import type { Stop } from './outcome.ts';

@@ -1,6 +1,5 @@
-import type { Ms } from '#lib/model/time.ts';
-
 import type { Verdict, Write } from '#bench/harness/cluster/write-judge.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import type { Watched } from './outcome.ts';
 

@@ -1,11 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { systemOf } from '#lib/systems/registry.ts';
-
-import { eventually } from '#bench/harness/wait.ts';
-import type { Member } from '#bench/harness/cluster/system.ts';
 
 import type { Fault } from './faults.ts';
 import { ALERT_MS, firstCritical, gapsIn, outcomeOf } from './outcome.ts';

@@ -4,8 +4,9 @@ import { test } from 'node:test';
 import { etcdWith } from '../systems/plain/etcd.ts';
 
 import { missingFor, startCluster } from '#bench/harness/cluster/cluster.ts';
-import { failOver } from './fail-over.ts';
 import { startQuorate } from '#bench/harness/cluster/quorate.ts';
+
+import { failOver } from './fail-over.ts';
 
 /** With a long election timeout, the followers name a dead leader for seconds. */
 const system = etcdWith(5000);

@@ -1,13 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
-import type { Product } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
-
-import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
 import { followTruth } from '../systems/truth.ts';
 
 export type LeaderFault = 'kill' | 'freeze' | 'isolate';

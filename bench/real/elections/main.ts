@@ -1,10 +1,11 @@
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 
-import { enterNamespace } from '#bench/harness/namespace.ts';
 import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
+import { startQuorate } from '#bench/harness/cluster/quorate.ts';
+import { enterNamespace } from '#bench/harness/namespace.ts';
+
 import { failOver } from './fail-over.ts';
 import type { LeaderFault } from './fail-over.ts';
-import { startQuorate } from '#bench/harness/cluster/quorate.ts';
 import { etcdWith } from '../systems/plain/etcd.ts';
 import { system as zookeeper } from '../systems/plain/zookeeper.ts';
 

@@ -3,12 +3,12 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
+import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
+import { startProduct } from '#bench/harness/product.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 
 import type { HarmCase, Stage } from './case.ts';
-import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
 
 /**
  * Watches real programs in ways that could harm them, while one of their own clients must keep working. Takes the names

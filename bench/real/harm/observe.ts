@@ -1,10 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
-
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { ClusterDto, NodeDto } from '#lib/status/schema.ts';
 
 /** Runs `work` at an interval for some time. @returns how many runs failed, as text such as `0 of 30`, and whether none did */
 export const repeat = async (

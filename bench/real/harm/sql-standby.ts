@@ -1,6 +1,7 @@
+import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
 import { administer } from '#bench/harness/mysql.ts';
 import { SHOP } from '#bench/harness/sql-shop.ts';
-import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
+
 import type { Stage } from './case.ts';
 import { awaitText, basisOf, clusterText, firing, repeat } from './observe.ts';
 

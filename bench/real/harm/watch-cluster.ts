@@ -1,7 +1,7 @@
-import { noticesOf, notifyAtOnce } from '../conformance/notices.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
 
+import { noticesOf, notifyAtOnce } from '../conformance/notices.ts';
 import type { Stage } from './case.ts';
 import { clusterText, repeat } from './observe.ts';
 

@@ -1,8 +1,8 @@
 import { cp, rename, rm } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { eventually } from '#bench/harness/wait.ts';
 import type { SecuredSystem } from '#bench/harness/cluster/secured-system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 /** Copies the folder `data` of each member, and puts it back after an election and a write, which are then lost. */
 export const restoreFolders =

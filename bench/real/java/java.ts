@@ -5,9 +5,9 @@ import type { Socket } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 
-import { JAVA, SMALL_JVM } from '#bench/harness/java.ts';
 import type { Secrets } from '#bench/harness/cluster/secrets.ts';
 import { run } from '#bench/harness/cluster/secured-system.ts';
+import { JAVA, SMALL_JVM } from '#bench/harness/java.ts';
 
 const JAVAC = '/usr/bin/javac';
 export const NEEDS_JAVA = { [JAVA]: 'default-jdk-headless', [JAVAC]: 'default-jdk-headless' };

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { prepareKubernetes } from '#bench/harness/kubernetes/cluster.ts';
 import { QUORATE, SERVERS } from '#bench/harness/kubernetes/images.ts';
 import { NO_IPV6 } from '#bench/harness/kubernetes/network.ts';
+
 import { drainStory } from './drain.ts';
 import { installStory } from './install.ts';
 

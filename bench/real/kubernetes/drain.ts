@@ -4,10 +4,10 @@ import path from 'node:path';
 import type { TestContext } from 'node:test';
 import { promisify } from 'node:util';
 
+import { eventually } from '#bench/harness/wait.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { startWatching } from './watching.ts';
 
 const HOSTS = ['worker-1', 'worker-2', 'worker-3'];

@@ -8,13 +8,13 @@ import { promisify } from 'node:util';
 
 import { chromium } from '@playwright/test';
 
-import type { KubernetesDto } from '#lib/kubernetes/api/schema.ts';
-
 import type { Release } from '#bench/harness/kubernetes/chart.ts';
 import { prepareKubernetes } from '#bench/harness/kubernetes/cluster.ts';
 import { QUORATE, SERVERS } from '#bench/harness/kubernetes/images.ts';
 import { redisSet } from '#bench/harness/kubernetes/systems.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { KubernetesDto } from '#lib/kubernetes/api/schema.ts';
+
 import { NAMES } from './shop.ts';
 import { startWatching } from './watching.ts';
 

@@ -6,9 +6,6 @@ import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { crashed, nodeObject, podObject, setObject } from '#lib/kubernetes/testdata/objects.ts';
-import type { PodObject } from '#lib/kubernetes/testdata/objects.ts';
-
 import { etcdCommand } from '#bench/harness/etcd-command.ts';
 import { startApi } from '#bench/harness/kubernetes/api-server.ts';
 import { administer } from '#bench/harness/kubernetes/objects.ts';
@@ -18,6 +15,8 @@ import type { Product, ProductOptions } from '#bench/harness/product.ts';
 import { startProgram } from '#bench/harness/program.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { crashed, nodeObject, podObject, setObject } from '#lib/kubernetes/testdata/objects.ts';
+import type { PodObject } from '#lib/kubernetes/testdata/objects.ts';
 
 const PODS = 5000;
 const CLUSTERS = 10;

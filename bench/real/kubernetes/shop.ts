@@ -5,11 +5,10 @@ import { promisify } from 'node:util';
 
 import { Client } from 'pg';
 
-import type { Ms } from '#lib/model/time.ts';
-
 import type { Kubernetes } from '#bench/harness/kubernetes/cluster.ts';
 import { etcdSet, patroniSet, redisSet } from '#bench/harness/kubernetes/systems.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /* Three clusters in the namespace `default`, and their own clients. */
 

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 
-import type { ClusterRowDto } from '#lib/status/schema.ts';
-
 import { installChart } from '#bench/harness/kubernetes/chart.ts';
 import { startKubernetes } from '#bench/harness/kubernetes/cluster.ts';
 import { QUORATE, SERVERS } from '#bench/harness/kubernetes/images.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
+
 import { NAMES, startShop } from './shop.ts';
 
 /** Three nodes with three clusters, and the chart without any configuration. */

@@ -2,13 +2,12 @@ import assert from 'node:assert/strict';
 import { request } from 'node:http';
 import { after, describe, test } from 'node:test';
 
+import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { serve, startRaft } from '#lib/engine/testdata/servers.ts';
 import { MaintenancesSchema, StopAnswerSchema } from '#lib/maintenance/api/schema.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
 
 import { startScript, WORK } from './script.ts';
 import type { Script } from './script.ts';

@@ -2,9 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 
-import { ROOT } from '#lib/runtime/installation.ts';
-
 import { eventually } from '#bench/harness/wait.ts';
+import { ROOT } from '#lib/runtime/installation.ts';
 
 const PROGRAM = path.join(ROOT, 'bin/quorate.ts');
 

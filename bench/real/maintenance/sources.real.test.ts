@@ -5,10 +5,7 @@ import { tmpdir } from 'node:os';
 import { after, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 
-import { AlertsSchema } from '#lib/alerting/api/schema.ts';
-import type { StopAnswerDto } from '#lib/maintenance/api/schema.ts';
-import { NodesSchema } from '#lib/status/schema.ts';
-
+import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
 import { ETCD, etcdCommand } from '#bench/harness/etcd-command.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
@@ -17,7 +14,9 @@ import { skipWithout, startProgram } from '#bench/harness/program.ts';
 import type { Program } from '#bench/harness/program.ts';
 import { REDIS } from '#bench/harness/redis.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { FROM_SOURCE } from '#bench/harness/cluster/quorate.ts';
+import { AlertsSchema } from '#lib/alerting/api/schema.ts';
+import type { StopAnswerDto } from '#lib/maintenance/api/schema.ts';
+import { NodesSchema } from '#lib/status/schema.ts';
 
 import { startScript } from './script.ts';
 

@@ -2,16 +2,16 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
+import { startQuorate } from '#bench/harness/cluster/quorate.ts';
+import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { NFT } from '#bench/harness/hosts.ts';
+import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import { NFT } from '#bench/harness/hosts.ts';
-import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
-import { startQuorate } from '#bench/harness/cluster/quorate.ts';
-import type { RealSystem } from '#bench/harness/cluster/system.ts';
 import { countSent } from './packets.ts';
 import type { Sent } from './packets.ts';
 import { sample } from './sample.ts';

@@ -3,9 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { z } from 'zod';
 
-import type { Ms } from '#lib/model/time.ts';
-
 import { NFT } from '#bench/harness/hosts.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 /** What was sent to one port of a host. */
 export interface Sent {

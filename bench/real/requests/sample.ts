@@ -1,11 +1,9 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 
-import { ROOT } from '#lib/runtime/installation.ts';
-
-import { ELECTION_MS, HEARTBEAT_MS } from '#demo/supervisor/roster.ts';
-
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { ELECTION_MS, HEARTBEAT_MS } from '#demo/supervisor/roster.ts';
+import { ROOT } from '#lib/runtime/installation.ts';
 
 const MEMBER = path.join(ROOT, 'demo/member.ts');
 const PORTS: Readonly<Record<string, number>> = { n1: 7001, n2: 7002, n3: 7003 };

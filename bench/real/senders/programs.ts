@@ -6,11 +6,10 @@ import { connect } from 'node:net';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
-import { ROOT } from '#lib/runtime/installation.ts';
-
 import { kafkaCommand, prepareKafka } from '#bench/harness/kafka.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProgram } from '#bench/harness/program.ts';
+import { ROOT } from '#lib/runtime/installation.ts';
 
 import { compareLines } from './stored-lines.ts';
 import type { Delivery } from './stored-lines.ts';

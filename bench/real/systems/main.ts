@@ -2,17 +2,17 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
+import { startQuorate } from '#bench/harness/cluster/quorate.ts';
+import type { Secured } from '#bench/harness/cluster/secured-system.ts';
+import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { enterNamespace } from '#bench/harness/namespace.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
-import { enterNamespace } from '#bench/harness/namespace.ts';
-import { missingFor, startCluster, versionOf } from '#bench/harness/cluster/cluster.ts';
 import { OPERATIONS_HEAD, proveOperations } from './operations-proof.ts';
 import { OPERATIONS } from './operations.ts';
 import { prove } from './proof.ts';
 import type { Outcome } from './proof.ts';
-import { startQuorate } from '#bench/harness/cluster/quorate.ts';
-import type { Secured } from '#bench/harness/cluster/secured-system.ts';
-import type { RealSystem } from '#bench/harness/cluster/system.ts';
 import type { Cases } from './reported/case.ts';
 import { proveReported, REPORTED_HEAD } from './reported/proof.ts';
 

@@ -1,14 +1,14 @@
 import { rmSync } from 'node:fs';
 
-import { messageOf } from '#lib/model/message-of.ts';
-
 import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
-import { createHosts } from '#bench/harness/hosts.ts';
-import type { Operation } from './operations.ts';
 import { Operator } from '#bench/harness/cluster/operator.ts';
 import { createSecrets } from '#bench/harness/cluster/secrets.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import { judge } from '#bench/harness/cluster/write-judge.ts';
+import { createHosts } from '#bench/harness/hosts.ts';
+import { messageOf } from '#lib/model/message-of.ts';
+
+import type { Operation } from './operations.ts';
 
 export const OPERATIONS_HEAD = ['system', 'operation', 'right', 'no claim', 'wrong', 'problems'];
 

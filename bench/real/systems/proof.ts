@@ -1,14 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { AlertsDto } from '#lib/alerting/api/schema.ts';
-import type { ClusterDto, ClustersDto } from '#lib/status/schema.ts';
-
-import type { Ms } from '#lib/model/time.ts';
-
+import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import type { Ms } from '#lib/model/time.ts';
+import type { ClusterDto, ClustersDto } from '#lib/status/schema.ts';
 
-import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
 import { BEHIND_MS, isBlind, isFalseAlarm, wrongIn } from './judge.ts';
 import type { Shown } from './judge.ts';
 import { followTruth } from './truth.ts';

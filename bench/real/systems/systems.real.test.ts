@@ -2,14 +2,16 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 
 import type { Product } from '#bench/harness/product.ts';
+
 import { system as etcd } from './plain/etcd.ts';
 import { system as redis } from './plain/redis.ts';
 import { system as zookeeper } from './plain/zookeeper.ts';
 
 import { missingFor, startCluster } from '#bench/harness/cluster/cluster.ts';
 import type { RealCluster } from '#bench/harness/cluster/cluster.ts';
-import { prove } from './proof.ts';
 import { startQuorate } from '#bench/harness/cluster/quorate.ts';
+
+import { prove } from './proof.ts';
 
 /** Real processes on loopback. `npm run prove -- systems` injects many more faults, and checks every moment. */
 const SYSTEMS = [etcd, zookeeper, redis];

@@ -1,9 +1,10 @@
 import { parseArgs } from 'node:util';
 
+import { Random } from '#bench/harness/random.ts';
+
 import { DAY, fillingDisk, HABIT_NAMES, healthyDisk, HOUR } from './disks.ts';
 import { alarmsOver, errorAtTenth } from './trials.ts';
 import { mixin, quorate } from './watchers.ts';
-import { Random } from '#bench/harness/random.ts';
 
 /**
  * Compares the forecasts of limits with the `predict_linear` rules of the node exporter's mixin, on simulated disks.

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { Random } from '#bench/harness/random.ts';
+
 import { DAY, fillingDisk, HOUR, MINUTE } from './disks.ts';
 import type { Disk } from './disks.ts';
 import { alarmsOver, errorAtTenth } from './trials.ts';

@@ -1,7 +1,7 @@
 import type { Random } from '#bench/harness/random.ts';
-import { loadConfig } from '#lib/settings/load.ts';
-import type { Config } from '#lib/settings/config.ts';
 import type { Ms } from '#lib/model/time.ts';
+import type { Config } from '#lib/settings/config.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { addressedSeats } from './addresses.ts';
 import { Agenda } from './agenda.ts';

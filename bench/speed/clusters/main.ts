@@ -7,6 +7,13 @@ import { parseArgs } from 'node:util';
 
 import { z } from 'zod';
 
+import { cpuByThread, median, memoryOf, shareOfCore } from '#bench/comparisons/prometheus/peers.ts';
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import type { Product } from '#bench/harness/product.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
+import { noticesOf } from '#bench/real/conformance/notices.ts';
 import type { EventsDto } from '#lib/events/api/schema.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
@@ -14,13 +21,6 @@ import type { ClustersDto, StatusDto } from '#lib/status/schema.ts';
 import { FAILING_ZONE, FAULTS, membersOf, WRITE_PATH } from './fleet.ts';
 import type { FleetSpec } from './fleet.ts';
 import { LARGE_REQUESTS, longestWaitBeside } from './waits.ts';
-import { noticesOf } from '#bench/real/conformance/notices.ts';
-import { freePort } from '#bench/harness/ports.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import type { Product } from '#bench/harness/product.ts';
-import { startReceiver } from '#bench/harness/receiver.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { cpuByThread, median, memoryOf, shareOfCore } from '#bench/comparisons/prometheus/peers.ts';
 
 /**
  * What it costs to judge many clusters.

@@ -1,7 +1,7 @@
-import { etcd as system } from '#lib/systems/etcd/etcd.ts';
-
 import { startEtcd } from '#bench/harness/etcd.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { etcd as system } from '#lib/systems/etcd/etcd.ts';
+
 import type { Member } from './fleet.ts';
 
 /** The body for a path of one member. @param lostZone null: none is */

@@ -2,16 +2,16 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { cpuByThread } from '#bench/comparisons/prometheus/peers.ts';
+import { CODES, numbered, product as combinations } from '#bench/comparisons/prometheus/query-set.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { startFleet } from '../../../e2e/simulated-fleet.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import type { Counts, Load } from './load.ts';
-import { cpuByThread } from '#bench/comparisons/prometheus/peers.ts';
-import { CODES, numbered, product as combinations } from '#bench/comparisons/prometheus/query-set.ts';
 
 /**
  * How long the operator waits for the Overview of 30 clusters and its first live data: at rest, and while 30 clients send

@@ -3,12 +3,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { NodesDto } from '#lib/status/schema.ts';
-
+import { serve } from '#bench/comparisons/prometheus/peers.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { serve } from '#bench/comparisons/prometheus/peers.ts';
+import type { NodesDto } from '#lib/status/schema.ts';
 
 /** The longest turn of each thread's event loop while Quorate starts with many nodes and serves its first page, in CPU time. */
 const NODES = 10_000;

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { loadavg, tmpdir } from 'node:os';
 import path from 'node:path';
 
+import { Random } from '#bench/harness/random.ts';
 import { Head } from '#lib/logs/head.ts';
 import type { LogStream } from '#lib/logs/log-stream.ts';
 import { findPatterns } from '#lib/logs/patterns.ts';
@@ -19,7 +20,6 @@ import type { CorpusLine } from './corpus.ts';
 import { quantile, table, timed } from './measure.ts';
 import type { Finding } from './measure.ts';
 import { measureReplicatedLog } from './replicated-findings.ts';
-import { Random } from '#bench/harness/random.ts';
 
 /**
  * Measures the store of log lines with lines as ZooKeeper, etcd, Kafka and PostgreSQL write them, whose parameters don't

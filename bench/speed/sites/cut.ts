@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { startProduct } from '#bench/harness/product.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
+
 import { pushFleet } from '../../../e2e/pushed-fleet.ts';
 import { startHub, timeUntil } from './hub.ts';
 import type { Link } from './link.ts';

@@ -9,12 +9,12 @@ import path from 'node:path';
 
 import { Agent, fetch } from 'undici';
 
+import { eventually } from '#bench/harness/wait.ts';
 import { NewReporterSchema } from '#lib/accounts/api/schema.ts';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 import { SitesSchema } from '#lib/sites/api/schema.ts';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { HUB_ADDRESSES } from './link.ts';
 import type { Link } from './link.ts';
 

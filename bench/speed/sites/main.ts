@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 
 import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
+
 import { measureCut } from './cut.ts';
 import { createLink } from './link.ts';
 import { measureSizes } from './size.ts';

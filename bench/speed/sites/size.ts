@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { shareOfCore } from '#bench/comparisons/prometheus/peers.ts';
 import { repeat, systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { loadConfig } from '#lib/settings/load.ts';
@@ -9,7 +10,6 @@ import { REPORT_MS } from '#lib/sites/report.ts';
 import { createReporter } from '#lib/sites/service/reporter.ts';
 import { summaryOf } from '#lib/sites/testdata/summaries.ts';
 
-import { shareOfCore } from '#bench/comparisons/prometheus/peers.ts';
 import { startHub, timeUntil } from './hub.ts';
 import type { Link } from './link.ts';
 

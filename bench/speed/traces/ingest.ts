@@ -6,11 +6,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Pool } from 'undici';
 import { z } from 'zod';
 
+import { freePort } from '#bench/harness/ports.ts';
+import { Random } from '#bench/harness/random.ts';
 import { encodeOtlpProtobuf } from '#lib/traces/otlp/encode-protobuf.ts';
 import type { Span } from '#lib/traces/span.ts';
 
-import { freePort } from '#bench/harness/ports.ts';
-import { Random } from '#bench/harness/random.ts';
 import { Shop } from './shop.ts';
 
 const BATCH = 512;

@@ -1,8 +1,8 @@
+import { Random } from '#bench/harness/random.ts';
 import { bucketQuantile } from '#lib/query/promql/bucket.ts';
 import { SpanMetrics } from '#lib/traces/span-metrics.ts';
 import type { Span } from '#lib/traces/span.ts';
 
-import { Random } from '#bench/harness/random.ts';
 import { Shop } from './shop.ts';
 
 const TRACES = 20_000;

@@ -1,7 +1,6 @@
+import type { Random } from '#bench/harness/random.ts';
 import type { Attributes } from '#lib/model/attributes.ts';
 import type { Span, SpanKind, SpanSource } from '#lib/traces/span.ts';
-
-import type { Random } from '#bench/harness/random.ts';
 
 const SERVICES = [
   'gateway',

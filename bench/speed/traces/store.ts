@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 
+import { Random } from '#bench/harness/random.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { writeBlock } from '#lib/traces/block-writer.ts';
 import { createSpanStore } from '#lib/traces/service/span-store.ts';
@@ -9,7 +10,6 @@ import { createTracesService } from '#lib/traces/service/traces-service.ts';
 import type { Span } from '#lib/traces/span.ts';
 import type { TraceQuery } from '#lib/traces/trace-search.ts';
 
-import { Random } from '#bench/harness/random.ts';
 import { Shop } from './shop.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,10 +1,9 @@
 import { chromium } from '@playwright/test';
 import type { CDPSession, Page } from '@playwright/test';
 
+import { startProduct } from '#bench/harness/product.ts';
 import { otlpJson } from '#lib/traces/testdata/otlp.ts';
 import { makeSpan } from '#lib/traces/testdata/spans.ts';
-
-import { startProduct } from '#bench/harness/product.ts';
 
 const PER_REQUEST = 5000;
 /** A busy machine reads a large trace slowly. */

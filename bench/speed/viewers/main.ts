@@ -5,13 +5,13 @@ import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { cpuByThread, memoryOf } from '#bench/comparisons/prometheus/peers.ts';
+import { startProduct } from '#bench/harness/product.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { NodesDto } from '#lib/status/schema.ts';
 
 import { createSnippet, dataOf } from '../../../e2e/frames.ts';
 import { startFleet } from '../../../e2e/simulated-fleet.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { cpuByThread, memoryOf } from '#bench/comparisons/prometheus/peers.ts';
 
 /**
  * What a crowd costs, with 30 clusters and one zone down. CPU time is that of all threads but those that monitor,

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { median, serve } from '#bench/comparisons/prometheus/peers.ts';
+import { freePort } from '#bench/harness/ports.ts';
+import { startProduct } from '#bench/harness/product.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { freePort } from '#bench/harness/ports.ts';
-import { startProduct } from '#bench/harness/product.ts';
-import { median, serve } from '#bench/comparisons/prometheus/peers.ts';
 import { FLEETS, writeEvents } from './events.ts';
 import { requestsAt } from './requests.ts';
 import { SERIES, writeSamples } from './samples.ts';

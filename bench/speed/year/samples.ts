@@ -1,11 +1,10 @@
+import { Random } from '#bench/harness/random.ts';
 import { openSampleWriter } from '#lib/metrics/storage/writer.ts';
 import { encodePage, PAGE_SERIES } from '#lib/metrics/tsdb/page.ts';
 import type { StoredSeries } from '#lib/metrics/tsdb/series-index.ts';
 import { PointColumns, SampleColumns } from '#lib/model/series/points.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { Random } from '#bench/harness/random.ts';
 
 const METRICS = 50;
 /** Of each job. The pods are replaced every day. */

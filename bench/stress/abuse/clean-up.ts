@@ -1,8 +1,7 @@
+import type { Product } from '#bench/harness/product.ts';
 import type { ReceiversDto } from '#lib/alerting/receivers/api/schema.ts';
 import type { RulesDto } from '#lib/alerting/rules/api/schema.ts';
 import type { AddedTargetsDto } from '#lib/targets/api/schema.ts';
-
-import type { Product } from '#bench/harness/product.ts';
 
 /** Deletes every rule, receiver and target created through the API, and heals the sample cluster. Safe to retry. */
 export const cleanUp = async (product: Product): Promise<true> => {

@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 
 import type { Product } from '#bench/harness/product.ts';
+
 import { disguises } from './addresses.ts';
 import type { Trap } from './trap.ts';
 

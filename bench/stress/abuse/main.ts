@@ -5,12 +5,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 
-import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
-import type { TargetsDto } from '#lib/metrics/api/schema.ts';
-
 import { enterNamespace, isInNamespace, ownEveryAddress } from '#bench/harness/namespace.ts';
 import { startProduct } from '#bench/harness/product.ts';
+import { Random } from '#bench/harness/random.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { TargetsDto } from '#lib/metrics/api/schema.ts';
+import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
+
 import { disguises } from './addresses.ts';
 import { cleanUp } from './clean-up.ts';
 import { configurationOf, SILENT_NODE } from './configuration.ts';
@@ -28,7 +29,6 @@ import {
 } from './measure.ts';
 import { createGenerator, OpenApiSchema } from './requests.ts';
 import { countReachable, setTrap } from './trap.ts';
-import { Random } from '#bench/harness/random.ts';
 
 /**
  * Sends hostile requests, tries blocked addresses and runs misbehaving targets next to good ones. Nothing from

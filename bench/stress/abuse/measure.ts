@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-import type { HeartbeatTargetsDto, StatusDto } from '#lib/status/schema.ts';
-import type { EventsDto } from '#lib/events/api/schema.ts';
-
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
+import type { HeartbeatTargetsDto, StatusDto } from '#lib/status/schema.ts';
 
 /** Resident memory of a process, MB (proc(5)); 0 once it has ended. */
 export const memoryOf = (pid: number): number => {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import type { Random } from '#bench/harness/random.ts';
+
 import { disguises } from './addresses.ts';
 import {
   hostileBody,

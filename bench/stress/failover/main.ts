@@ -5,13 +5,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 
 import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
+import { Random } from '#bench/harness/random.ts';
 import { eventually } from '#bench/harness/wait.ts';
+
 import { FAULTS } from './faults.ts';
 import type { Fault } from './faults.ts';
 import { PARTIAL_FAULTS } from './partial-faults.ts';
 import { ip, PATIENCE_MS, startWorld } from './world.ts';
 import type { World } from './world.ts';
-import { Random } from '#bench/harness/random.ts';
 
 /**
  * Breaks pairs of replicas, and judges what their receiver gets. As root:

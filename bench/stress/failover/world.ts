@@ -8,10 +8,9 @@ import { json } from 'node:stream/consumers';
 import { request } from 'undici';
 import { z } from 'zod';
 
-import { ROOT } from '#lib/runtime/installation.ts';
-
 import { PASSWORD, startPostgres } from '#bench/harness/postgres.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { ROOT } from '#lib/runtime/installation.ts';
 
 export const PATIENCE_MS = 20_000;
 const QUORATE = path.join(ROOT, 'bin/quorate.ts');

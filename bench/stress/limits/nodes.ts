@@ -2,11 +2,10 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 
-import { serve } from '#lib/engine/testdata/servers.ts';
-import type { EventsDto } from '#lib/events/api/schema.ts';
-
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { serve } from '#lib/engine/testdata/servers.ts';
+import type { EventsDto } from '#lib/events/api/schema.ts';
 
 /** Healthy nodes in a thread of their own, and a receiver for their alerts. */
 export const startNodes = async (count: number) => {

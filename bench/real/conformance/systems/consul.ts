@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 
-import { CONSUL, consulCommand } from '#bench/harness/consul.ts';
 import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { CONSUL, consulCommand } from '#bench/harness/consul.ts';
 
 const POLICY =
   'agent_prefix "" { policy = "read" }\noperator = "read"\nkey "quorate/read-check" { policy = "read" }';

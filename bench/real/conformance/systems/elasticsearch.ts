@@ -3,11 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 
 import { stringify } from 'yaml';
 
-import { IS_ELASTIC, SEARCH_NEEDS, SEARCH_VERSION, searchCommand } from '#bench/harness/elasticsearch.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { run, VALUE, WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { IS_ELASTIC, SEARCH_NEEDS, SEARCH_VERSION, searchCommand } from '#bench/harness/elasticsearch.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 /** OpenSearch has TLS and logins only with a plugin that conda-forge's build lacks. */
 const SCHEME = IS_ELASTIC ? 'https' : 'http';

@@ -1,6 +1,5 @@
 import { rm } from 'node:fs/promises';
 
-import { etcdOn, etcdIdentity, etcdCommand } from '#bench/harness/etcd-command.ts';
 import {
   LONGEST_ARGUMENT,
   MAX_CONNECTIONS,
@@ -11,6 +10,7 @@ import {
 } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { etcdOn, etcdIdentity, etcdCommand } from '#bench/harness/etcd-command.ts';
 
 const ETCD = process.env.ETCD ?? '/usr/bin/etcd';
 const ETCDCTL = '/usr/bin/etcdctl';

@@ -1,10 +1,11 @@
 import { chmod, readFile, rm, writeFile } from 'node:fs/promises';
 
-import { administer } from '#bench/harness/mysql.ts';
-import { passwordOfQuorate, securedOptions, SHOP, sqlClients, WRITE_CHECK } from '#bench/harness/sql-shop.ts';
 import { WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { administer } from '#bench/harness/mysql.ts';
+import { passwordOfQuorate, securedOptions, SHOP, sqlClients, WRITE_CHECK } from '#bench/harness/sql-shop.ts';
+
 import { awaitSynced, statusOf, system } from '../../systems/plain/galera.ts';
 
 const firstOf = ([first]: readonly Member[]): Member => {

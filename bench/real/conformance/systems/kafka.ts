@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 
-import { kafkaCommand } from '#bench/harness/kafka.ts';
-import { restoreFolders } from '../../java/folder-backup.ts';
-import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
 import { MAX_CONNECTIONS, VALUE, WRITE_MS } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { kafkaCommand } from '#bench/harness/kafka.ts';
+
+import { restoreFolders } from '../../java/folder-backup.ts';
+import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
 
 const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
 const CLASSES = `${JARS}/*`;

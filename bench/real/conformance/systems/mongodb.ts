@@ -2,10 +2,11 @@ import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { connect } from 'node:tls';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { MONGOD, system } from '../../systems/plain/mongodb.ts';
 
 const PORT = 27_017;

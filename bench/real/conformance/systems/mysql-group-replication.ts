@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 
-import { administer } from '#bench/harness/mysql.ts';
-import { passwordOfQuorate, securedOptions, SHOP, sqlClients, WRITE_CHECK } from '#bench/harness/sql-shop.ts';
 import { WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { administer } from '#bench/harness/mysql.ts';
+import { passwordOfQuorate, securedOptions, SHOP, sqlClients, WRITE_CHECK } from '#bench/harness/sql-shop.ts';
+
 import { awaitState, groupOf, joinGroup, system } from '../../systems/plain/mysql-group-replication.ts';
 
 const leads = async (member: Member): Promise<boolean> =>

@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 
 import { z } from 'zod';
 
-import { NOMAD, nomadCommand } from '#bench/harness/nomad.ts';
 import { MAX_CONNECTIONS, run, VALUE, WRITE_MS } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { NOMAD, nomadCommand } from '#bench/harness/nomad.ts';
 
 const POLICY = 'agent { policy = "read" }';
 const WRITE_POLICY = `namespace "default" {

@@ -2,12 +2,12 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 
-import { etcdOn, etcdCommand } from '#bench/harness/etcd-command.ts';
-import { binFolder, NEEDS, PATRONI, prepare, settingsOf } from '#bench/harness/patroni.ts';
-import { holdSession, keptWal } from '#bench/harness/postgres-load.ts';
 import { run, WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { etcdOn, etcdCommand } from '#bench/harness/etcd-command.ts';
+import { binFolder, NEEDS, PATRONI, prepare, settingsOf } from '#bench/harness/patroni.ts';
+import { holdSession, keptWal } from '#bench/harness/postgres-load.ts';
 
 const [CURL, ETCDCTL, SETPRIV] = ['/usr/bin/curl', '/usr/bin/etcdctl', '/usr/bin/setpriv'];
 

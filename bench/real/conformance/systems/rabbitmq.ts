@@ -7,10 +7,10 @@ import { createSecureContext } from 'node:tls';
 
 import { connect } from 'amqplib';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { MAX_CONNECTIONS, run, VALUE, WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 /** Where RabbitMQ 4 and Erlang are installed, as by conda-forge's `rabbitmq-server`. */
 const PREFIX = process.env.RABBITMQ ?? '/usr/local';

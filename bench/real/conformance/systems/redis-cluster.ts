@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 
-import { REDIS } from '#bench/harness/redis.ts';
 import {
   ADMIN_PASSWORD,
   cli,
@@ -13,6 +12,7 @@ import {
 } from '#bench/harness/cluster/redis.ts';
 import { VALUE } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
+import { REDIS } from '#bench/harness/redis.ts';
 
 const PORT = 6379;
 /** One in each third of the slots. */

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 
-import { REDIS } from '#bench/harness/redis.ts';
 import {
   ADMIN_PASSWORD,
   cli,
@@ -15,6 +14,7 @@ import type { Secrets } from '#bench/harness/cluster/secrets.ts';
 import { VALUE } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { REDIS } from '#bench/harness/redis.ts';
 
 const [SERVER, SENTINEL] = [6379, 26_379];
 /** Without the second, ok-to-stop doesn't know how many replicas a write needs. */

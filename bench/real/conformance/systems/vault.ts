@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 
-import { initVault, runVault, VAULT, vaultCommands } from '#bench/harness/vault.ts';
 import { run, VALUE, WRITE_MS } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { initVault, runVault, VAULT, vaultCommands } from '#bench/harness/vault.ts';
 
 const POLICY = 'path "sys/storage/raft/configuration" { capabilities = ["read"] }';
 

@@ -2,13 +2,14 @@ import { createHash } from 'node:crypto';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-import { java } from '#bench/harness/java.ts';
-import { zookeeperCommand } from '#bench/harness/zookeeper.ts';
-import { restoreFolders } from '../../java/folder-backup.ts';
-import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
 import { MAX_CONNECTIONS, VALUE, WRITE_MS, WRITER } from '#bench/harness/cluster/secured-system.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { java } from '#bench/harness/java.ts';
+import { zookeeperCommand } from '#bench/harness/zookeeper.ts';
+
+import { restoreFolders } from '../../java/folder-backup.ts';
+import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
 
 const JARS = process.env.ZOOKEEPER_JARS ?? '/no/zookeeper/jars';
 const CLASSES = `${JARS}/*`;

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import type { ClusterDto } from '#lib/status/schema.ts';
-
+import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import { administer } from '#bench/harness/mysql.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { startCluster } from '#bench/harness/cluster/cluster.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
+
 import { system as galera } from '../../systems/plain/galera.ts';
 import type { HarmCase } from '../case.ts';
 import { clusterText, repeat } from '../observe.ts';

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 
-import { administer } from '#bench/harness/mysql.ts';
 import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { administer } from '#bench/harness/mysql.ts';
+
 import { system as galera } from '../../systems/plain/galera.ts';
 import type { HarmCase } from '../case.ts';
 import { watchStandby } from '../sql-standby.ts';

@@ -1,13 +1,13 @@
 import { Client } from 'pg';
 
-import type { ClusterDto } from '#lib/status/schema.ts';
-
+import { startCluster } from '#bench/harness/cluster/cluster.ts';
+import type { RealSystem } from '#bench/harness/cluster/system.ts';
 import { etcdCommand, etcdOn } from '#bench/harness/etcd-command.ts';
 import { prepare, settingsOf } from '#bench/harness/patroni.ts';
 import { PASSWORD, startPostgres } from '#bench/harness/postgres.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { startCluster } from '#bench/harness/cluster/cluster.ts';
-import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import type { ClusterDto } from '#lib/status/schema.ts';
+
 import { system as patroni } from '../../systems/plain/patroni.ts';
 import type { HarmCase } from '../case.ts';
 

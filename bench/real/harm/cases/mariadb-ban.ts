@@ -6,9 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { createConnection } from 'mysql2/promise';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { system as galera } from '../../systems/plain/galera.ts';
 import type { HarmCase, Stage } from '../case.ts';
 import { clusterText, nodeText } from '../observe.ts';

@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 
+import { startCluster } from '#bench/harness/cluster/cluster.ts';
+import type { Member } from '#bench/harness/cluster/system.ts';
 import { administer, runSql } from '#bench/harness/mysql.ts';
 import type { Product } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { startCluster } from '#bench/harness/cluster/cluster.ts';
-import type { Member } from '#bench/harness/cluster/system.ts';
+
 import { system as group } from '../../systems/plain/mysql-group-replication.ts';
 import type { HarmCase } from '../case.ts';
 import { nodeText, repeat } from '../observe.ts';

@@ -1,7 +1,8 @@
 import { createConnection } from 'mysql2/promise';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { startCluster } from '#bench/harness/cluster/cluster.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import { system as mysql } from '../../systems/plain/mysql-group-replication.ts';
 import type { HarmCase } from '../case.ts';
 import { clusterText, repeat } from '../observe.ts';

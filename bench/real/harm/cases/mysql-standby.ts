@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 
 import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+
 import { joinGroup, system as mysql } from '../../systems/plain/mysql-group-replication.ts';
 import type { HarmCase } from '../case.ts';
 import { watchStandby } from '../sql-standby.ts';

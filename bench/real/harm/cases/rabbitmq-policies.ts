@@ -3,9 +3,10 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 
 import { connect } from 'amqplib';
 
-import { call, manager, PROGRAM, secured } from '../../conformance/systems/rabbitmq.ts';
-import { createHosts } from '#bench/harness/hosts.ts';
 import { createSecrets } from '#bench/harness/cluster/secrets.ts';
+import { createHosts } from '#bench/harness/hosts.ts';
+
+import { call, manager, PROGRAM, secured } from '../../conformance/systems/rabbitmq.ts';
 import type { HarmCase } from '../case.ts';
 import { awaitText, basisOf, clusterText, firing, repeat } from '../observe.ts';
 

@@ -2,10 +2,11 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 
-import { REDIS } from '#bench/harness/redis.ts';
-import { eventually } from '#bench/harness/wait.ts';
 import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
+import { REDIS } from '#bench/harness/redis.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import type { HarmCase } from '../case.ts';
 import { clusterText, repeat } from '../observe.ts';
 

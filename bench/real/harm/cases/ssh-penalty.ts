@@ -5,9 +5,10 @@ import { connect } from 'node:net';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-import { eventually } from '#bench/harness/wait.ts';
 import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
+
 import type { HarmCase } from '../case.ts';
 import { nodeText, repeat } from '../observe.ts';
 import { replaceFile } from '../replace-file.ts';

@@ -1,13 +1,13 @@
 import { copyFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { Operator, YEAR_MS } from '#bench/harness/cluster/operator.ts';
+import { createSecrets } from '#bench/harness/cluster/secrets.ts';
+import { createHosts } from '#bench/harness/hosts.ts';
+import type { Host } from '#bench/harness/hosts.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { secured } from '../../conformance/systems/galera.ts';
-import { createHosts } from '#bench/harness/hosts.ts';
-import type { Host } from '#bench/harness/hosts.ts';
-import { Operator, YEAR_MS } from '#bench/harness/cluster/operator.ts';
-import { createSecrets } from '#bench/harness/cluster/secrets.ts';
 import { system as galera } from '../../systems/plain/galera.ts';
 import type { HarmCase, Stage } from '../case.ts';
 import { awaitText } from '../observe.ts';

@@ -1,10 +1,11 @@
+import { run } from '#bench/harness/cluster/secured-system.ts';
 import { ETCD } from '#bench/harness/etcd-command.ts';
 import { startEtcd } from '#bench/harness/etcd.ts';
 import { forgetConnections } from '#bench/harness/forget-connections.ts';
 import { NFT } from '#bench/harness/hosts.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startRelay } from '#bench/harness/relay.ts';
-import { run } from '#bench/harness/cluster/secured-system.ts';
+
 import type { HarmCase } from '../case.ts';
 import { watchCluster } from '../watch-cluster.ts';
 

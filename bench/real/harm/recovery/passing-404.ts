@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { CLIENT_CHECK } from '#lib/model/targets/client-check.ts';
-import { etcd as system } from '#lib/systems/etcd/etcd.ts';
-
 import { ETCD } from '#bench/harness/etcd-command.ts';
 import { startEtcd } from '#bench/harness/etcd.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { CLIENT_CHECK } from '#lib/model/targets/client-check.ts';
+import { etcd as system } from '#lib/systems/etcd/etcd.ts';
+
 import type { HarmCase } from '../case.ts';
 import { awaitText } from '../observe.ts';
 import { watchCluster } from '../watch-cluster.ts';

@@ -1,7 +1,8 @@
-import { fillDisk, mountDisk } from '../../conformance/injections.ts';
+import { startCluster } from '#bench/harness/cluster/cluster.ts';
 import { initVault, runVault } from '#bench/harness/vault.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { startCluster } from '#bench/harness/cluster/cluster.ts';
+
+import { fillDisk, mountDisk } from '../../conformance/injections.ts';
 import { system } from '../../systems/plain/vault.ts';
 import type { HarmCase } from '../case.ts';
 import { awaitText } from '../observe.ts';

@@ -1,12 +1,13 @@
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 
+import { run } from '#bench/harness/cluster/secured-system.ts';
 import { freePort } from '#bench/harness/ports.ts';
 import { startProgram } from '#bench/harness/program.ts';
 import { REDIS, redisCommand } from '#bench/harness/redis.ts';
 import { startRelay } from '#bench/harness/relay.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { run } from '#bench/harness/cluster/secured-system.ts';
+
 import type { HarmCase, Stage } from '../case.ts';
 import { watchCluster } from '../watch-cluster.ts';
 

@@ -1,5 +1,5 @@
-import { CONSUL, consulCommand } from '#bench/harness/consul.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { CONSUL, consulCommand } from '#bench/harness/consul.ts';
 
 export const system: RealSystem = {
   id: 'consul',

@@ -1,5 +1,5 @@
-import { SEARCH_NEEDS, SEARCH_VERSION, searchCommand } from '#bench/harness/elasticsearch.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { SEARCH_NEEDS, SEARCH_VERSION, searchCommand } from '#bench/harness/elasticsearch.ts';
 
 export const system: RealSystem = {
   id: 'elasticsearch',

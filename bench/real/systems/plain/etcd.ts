@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
-import type { Ms } from '#lib/model/time.ts';
-
-import { ETCD as DEBIAN_ETCD, etcdOn, etcdCommand } from '#bench/harness/etcd-command.ts';
 import { versionOf } from '#bench/harness/cluster/cluster.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { ETCD as DEBIAN_ETCD, etcdOn, etcdCommand } from '#bench/harness/etcd-command.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 const ETCD = process.env.ETCD ?? DEBIAN_ETCD;
 const VERSION = [ETCD, '--version'];

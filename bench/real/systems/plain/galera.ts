@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir } from 'node:fs/promises';
 import path from 'node:path';
 
+import type { Member, RealSystem, Said } from '#bench/harness/cluster/system.ts';
 import { administer } from '#bench/harness/mysql.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import type { Member, RealSystem, Said } from '#bench/harness/cluster/system.ts';
 
 const [SERVER, INSTALL] = ['/usr/sbin/mariadbd', '/usr/bin/mariadb-install-db'];
 const [PROVIDER, RSYNC] = ['/usr/lib/galera/libgalera_smm.so', '/usr/bin/rsync'];

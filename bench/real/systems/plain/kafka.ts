@@ -3,9 +3,9 @@ import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import path from 'node:path';
 
+import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
 import { JAVA } from '#bench/harness/java.ts';
 import { kafkaCommand, prepareKafka } from '#bench/harness/kafka.ts';
-import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
 
 const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
 /** An ApiVersions request without a client id. */

@@ -3,11 +3,11 @@ import { request } from 'node:https';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 
+import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
 import { ETCD, etcdOn, etcdCommand } from '#bench/harness/etcd-command.ts';
 import { apiServerCommand } from '#bench/harness/kubernetes/api-server.ts';
 import { startProgram } from '#bench/harness/program.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
 
 const SCHEDULER = process.env.KUBE_SCHEDULER ?? '/usr/bin/kube-scheduler';
 const API_SERVER = path.join(path.dirname(SCHEDULER), 'kube-apiserver');

@@ -3,13 +3,12 @@ import path from 'node:path';
 
 import type { Document } from 'bson';
 
+import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { connectMongo } from '#lib/systems/mongodb/network/connection.ts';
-
-import { eventually } from '#bench/harness/wait.ts';
-import type { RealSystem } from '#bench/harness/cluster/system.ts';
 
 export const MONGOD = process.env.MONGOD ?? '/usr/bin/mongod';
 const PORT = 27_017;

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 
+import type { Member, RealSystem, Said } from '#bench/harness/cluster/system.ts';
 import { administer } from '#bench/harness/mysql.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import type { Member, RealSystem, Said } from '#bench/harness/cluster/system.ts';
 
 /** Debian's `mysqld` is MariaDB, so there is no default. */
 const MYSQLD = process.env.MYSQLD ?? 'mysqld';

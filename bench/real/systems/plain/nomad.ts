@@ -1,5 +1,5 @@
-import { NOMAD, nomadCommand } from '#bench/harness/nomad.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { NOMAD, nomadCommand } from '#bench/harness/nomad.ts';
 
 export const system: RealSystem = {
   id: 'nomad',

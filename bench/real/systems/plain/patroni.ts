@@ -1,6 +1,6 @@
+import type { RealSystem, Said } from '#bench/harness/cluster/system.ts';
 import { etcdOn, etcdCommand } from '#bench/harness/etcd-command.ts';
 import { NEEDS, PATRONI, prepare, settingsOf } from '#bench/harness/patroni.ts';
-import type { RealSystem, Said } from '#bench/harness/cluster/system.ts';
 
 /** Without its majority, the store doesn't answer, which mustn't hold up what the member itself says. */
 const STORE_MS = 200;

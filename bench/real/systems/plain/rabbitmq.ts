@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 
-import { eventually } from '#bench/harness/wait.ts';
 import type { Member, RealSystem } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 const SERVER = '/usr/lib/rabbitmq/bin/rabbitmq-server';
 const [USER, PASSWORD] = ['quorate', 'q'];

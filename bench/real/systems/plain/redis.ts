@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 
-import { redisCommand, REDIS } from '#bench/harness/redis.ts';
 import type { RealSystem, Said } from '#bench/harness/cluster/system.ts';
+import { redisCommand, REDIS } from '#bench/harness/redis.ts';
 
 /** The reply to one command, without the lengths in it. */
 const reply = async (

@@ -1,5 +1,5 @@
-import { initVault, VAULT, vaultCommands } from '#bench/harness/vault.ts';
 import type { RealSystem } from '#bench/harness/cluster/system.ts';
+import { initVault, VAULT, vaultCommands } from '#bench/harness/vault.ts';
 
 /** Members that refuse connections. Standbys go on naming an active node that has stopped. */
 const stopped = new Set<string>();

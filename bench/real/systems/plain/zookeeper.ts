@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
+import type { RealSystem } from '#bench/harness/cluster/system.ts';
 import { JAVA } from '#bench/harness/java.ts';
 import { zookeeperCommand } from '#bench/harness/zookeeper.ts';
-import type { RealSystem } from '#bench/harness/cluster/system.ts';
 
 const JARS = ['zookeeper', 'servlet-api', 'slf4j-simple'].map((name) => `/usr/share/java/${name}.jar`);
 

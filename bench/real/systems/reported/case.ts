@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 
-import { eventually } from '#bench/harness/wait.ts';
 import type { Operator } from '#bench/harness/cluster/operator.ts';
 import type { Secrets } from '#bench/harness/cluster/secrets.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 /** A member by its role before the fault. Where clients write to any member, `leader` is just the first. */
 export type Role = 'leader' | 'follower' | 'other';

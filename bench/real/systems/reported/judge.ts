@@ -1,7 +1,7 @@
-import type { Notice } from '../../conformance/outcome.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
 import type { Verdict, Write } from '#bench/harness/cluster/write-judge.ts';
 
+import type { Notice } from '../../conformance/outcome.ts';
 import type { Expected, Role } from './case.ts';
 
 /** Whether a text contains a member's name or address. */

@@ -2,6 +2,16 @@ import { rmSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
+import { Monitor } from '#bench/harness/cluster/monitor.ts';
+import { Operator } from '#bench/harness/cluster/operator.ts';
+import { createSecrets } from '#bench/harness/cluster/secrets.ts';
+import type { Secrets } from '#bench/harness/cluster/secrets.ts';
+import type { Secured } from '#bench/harness/cluster/secured-system.ts';
+import { createHosts, NFT } from '#bench/harness/hosts.ts';
+import { isInNamespace } from '#bench/harness/namespace.ts';
+import { startReceiver } from '#bench/harness/receiver.ts';
+import { eventually } from '#bench/harness/wait.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { systemOf } from '#lib/systems/registry.ts';
@@ -10,17 +20,6 @@ import { mountDisk } from '../../conformance/injections.ts';
 import { noticesOf, notifyAtOnce } from '../../conformance/notices.ts';
 import { timelineOf } from '../../conformance/timeline.ts';
 import type { Watched } from '../../conformance/outcome.ts';
-import { createHosts, NFT } from '#bench/harness/hosts.ts';
-import { isInNamespace } from '#bench/harness/namespace.ts';
-import { startReceiver } from '#bench/harness/receiver.ts';
-import { eventually } from '#bench/harness/wait.ts';
-import { missingFor, versionOf } from '#bench/harness/cluster/cluster.ts';
-import { Monitor } from '#bench/harness/cluster/monitor.ts';
-import { Operator } from '#bench/harness/cluster/operator.ts';
-import { createSecrets } from '#bench/harness/cluster/secrets.ts';
-import type { Secrets } from '#bench/harness/cluster/secrets.ts';
-import type { Secured } from '#bench/harness/cluster/secured-system.ts';
-
 import type { Case, Scene } from './case.ts';
 import { isStaged, mistakesIn, names } from './judge.ts';
 

@@ -1,8 +1,8 @@
 import { Random } from '#bench/harness/random.ts';
-import { loadConfig } from '#lib/settings/load.ts';
-import type { NewEvent } from '#lib/model/event.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import type { NewEvent } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { loadConfig } from '#lib/settings/load.ts';
 
 import { Agenda } from '../agenda.ts';
 import { createConnections } from '../connection.ts';

@@ -1,6 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 
 import { run } from '#bench/harness/cluster/secured-system.ts';
+
 import { restartWith } from '../case.ts';
 import type { Case, Scene } from '../case.ts';
 import { restartOne } from '../restart-one.ts';

@@ -1,5 +1,6 @@
 import { run } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+
 import type { Case } from '../case.ts';
 
 export { secured } from '../../../conformance/systems/elasticsearch.ts';

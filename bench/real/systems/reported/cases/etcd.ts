@@ -3,6 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { run } from '#bench/harness/cluster/secured-system.ts';
+
 import { restartWith } from '../case.ts';
 import type { Case } from '../case.ts';
 

@@ -1,4 +1,5 @@
 import { administer } from '#bench/harness/mysql.ts';
+
 import type { Case } from '../case.ts';
 
 export { secured } from '../../../conformance/systems/galera.ts';

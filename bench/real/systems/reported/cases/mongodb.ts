@@ -2,8 +2,9 @@ import { rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { wipe } from '../../../conformance/injections.ts';
 import { delaySyncs, STALLED_MS } from '#bench/harness/slow-disk.ts';
+
+import { wipe } from '../../../conformance/injections.ts';
 import type { Case } from '../case.ts';
 import { restartOne } from '../restart-one.ts';
 import { admin } from '../../../conformance/systems/mongodb.ts';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { administer } from '#bench/harness/mysql.ts';
+
 import type { Case } from '../case.ts';
 
 export { secured } from '../../../conformance/systems/mysql-group-replication.ts';

@@ -3,8 +3,9 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from '@nats-io/transport-node';
 import type { NatsConnection } from '@nats-io/transport-node';
 
-import { fillDisk } from '../../../conformance/injections.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+
+import { fillDisk } from '../../../conformance/injections.ts';
 import type { Case, Scene } from '../case.ts';
 import { restartOne } from '../restart-one.ts';
 

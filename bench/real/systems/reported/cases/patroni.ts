@@ -1,8 +1,9 @@
 import { chmod, writeFile } from 'node:fs/promises';
 
-import { binFolder } from '#bench/harness/patroni.ts';
 import { run } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
+import { binFolder } from '#bench/harness/patroni.ts';
+
 import type { Case } from '../case.ts';
 
 export { secured } from '../../../conformance/systems/patroni.ts';

@@ -1,4 +1,5 @@
 import { cli, command } from '#bench/harness/cluster/redis.ts';
+
 import type { Case, Scene } from '../case.ts';
 
 export { secured } from '../../../conformance/systems/redis-cluster.ts';

@@ -1,9 +1,10 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { secured as withLeastRights } from '../../../conformance/systems/redis.ts';
 import { ADMIN_PASSWORD, cli, command } from '#bench/harness/cluster/redis.ts';
 import type { Secured } from '#bench/harness/cluster/secured-system.ts';
+
+import { secured as withLeastRights } from '../../../conformance/systems/redis.ts';
 import type { Case } from '../case.ts';
 
 /** Quorate may also read the settings, without which no stop gets a yes here. */

@@ -28,7 +28,7 @@ const STEP_MS = 10;
 /** Cluster status events are tested elsewhere. */
 const EVENTS = /^(node|monitor|quorum)\./;
 
-type Said = 'ok' | 'refused' | 'nothing';
+type Said = 'ok' | 'refused' | 'reset' | 'nothing';
 
 /** A monitor with scripted probe results. It has no clock except the times of its inputs. */
 const begin = (
@@ -415,6 +415,27 @@ test('a heartbeat that is pushed from somewhere does not hide the loss of the ne
     lines.filter((line) => /node\.down|quorum\.lost/.test(line)),
     [],
   );
+});
+
+test('a connection that a server closes does not hide that our packets are lost, nor cause that claim', () => {
+  const eventsOf = (said: (node: string, at: Ms) => Said): string[] => {
+    const { run } = begin((node, at) => (at < 20_000 ? 'ok' : said(node, at)), { config: CONFIG + CANARY });
+    run(20_000);
+    return run(60_000).flatMap((line) => /monitor\.isolated|quorum\.lost/.exec(line) ?? []);
+  };
+  for (const closedAt of [22_000, 23_000, 25_000])
+    assert.deepEqual(
+      eventsOf((node, at) => (node === 'n1' && at >= closedAt && at < closedAt + 500 ? 'reset' : 'nothing')),
+      ['monitor.isolated'],
+    );
+  const { run, state } = begin((node, at) => (at < 20_000 || node === '10.0.0.9:53' ? 'ok' : 'reset'), {
+    config: CONFIG + CANARY,
+  });
+  assert.deepEqual(
+    run(40_000).filter((line) => line.includes('monitor.isolated')),
+    [],
+  );
+  assert.equal(state.projection().clusters.get('kv')?.level, 'unknown');
 });
 
 test('reports isolation when a canary falls silent together with the only node', () => {

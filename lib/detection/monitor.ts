@@ -246,7 +246,7 @@ export const createMonitor = ({
     planning.read(spec, answer);
     if (entry === undefined) return;
     if (isAnswered(answer) && entry.runtime.plan.via === undefined)
-      isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null);
+      isolation.heard(entry, at.mono, entry.runtime.plan.liveness === null || answer.outcome === 'reset');
     // A handshake that fails, as it does once the certificate has expired, doesn't renew it.
     if (spec.endpoint === 'liveness' && (answer.expiries !== undefined || answer.outcome === 'ok'))
       entry.expiries = answer.expiries;

@@ -18,8 +18,11 @@ export interface Isolation {
   follow(plan: Plan): void;
   /** The network was lost before this monitor restarted. If nothing responds now either, it still is. */
   restore(isolatedSince: Ms, at: Instant): void;
-  /** A node responded or sent a heartbeat. Whatever the response was, the network works. */
-  heard(entry: Pick<MonitoredNode, 'isLocal'>, at: Ms, isPushed?: boolean): void;
+  /**
+   * A node responded or sent a heartbeat. Whatever the response was, the network works.
+   * @param isOneWay it needed no packet of ours, like a pushed heartbeat or the end of a connection
+   */
+  heard(entry: Pick<MonitoredNode, 'isLocal'>, at: Ms, isOneWay?: boolean): void;
   /** Records the result of a canary probe. */
   canary(key: string, answered: boolean, at: Ms): void;
   evaluate(at: Instant): void;
@@ -147,9 +150,9 @@ export const createIsolation = (
     restore: (isolatedSince, at) => {
       lostBefore = { from: at.mono - Math.max(0, at.wall - isolatedSince), restartedAt: at.mono };
     },
-    heard: ({ isLocal }, at, isPushed = false) => {
-      // A push may come from this machine. It proves nothing while a canary can.
-      if (isPushed && isProbing && canaries.answeredAt() >= heardAt() - TRUSTED_MS) return;
+    heard: ({ isLocal }, at, isOneWay = false) => {
+      // It may come from this machine, or while only our own packets are lost. It proves nothing while a canary can.
+      if (isOneWay && isProbing && canaries.answeredAt() >= heardAt() - TRUSTED_MS) return;
       if (!isLocal || !hasRemote) respondedAt = at;
       if (isLocal) localAt = at;
       else remoteAt = at;

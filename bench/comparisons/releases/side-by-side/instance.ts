@@ -25,8 +25,8 @@ export interface Instance {
   stop(): Promise<void>;
 }
 
-/** Nodes that go down in step after step count as unstable for minutes. */
-const LASTING = ['condition', 'nodes-degraded', 'restarted'];
+/** Nodes that go down in step after step count as unstable and recovering for minutes. */
+const LASTING = ['condition', 'nodes-degraded', 'recovering', 'restarted'];
 
 const isCalm = ({ level, findings = [] }: ClustersDto['clusters'][number]['verdict']): boolean =>
   level === 'healthy' ||

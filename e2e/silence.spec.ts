@@ -15,7 +15,10 @@ test('a stopped member is down; one that only the monitor can’t reach is not, 
   const { leader, members } = await sample.kv();
   const [stopped = '', unreachable = ''] = members.flatMap(({ node }) => (node === leader?.node ? [] : node));
   const node = (id: string) => sample.get<NodeDto>(`/api/nodes/${id}`);
-  const incarnation = (await node(stopped)).incarnation.id;
+  const incarnation = await eventually(
+    'its incarnation is read',
+    async () => (await node(stopped)).incarnation.id,
+  );
   const other = await page.context().newPage();
   await openPage(page, `${sample.url}/nodes/${stopped}`);
   await expect(page.getByTestId('verdict')).toContainText('is up');

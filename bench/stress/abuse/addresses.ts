@@ -46,7 +46,8 @@ const disguisesOf = (text: string): string[] => {
     `[0:0:0:0:0:ffff:${high}:${low}]`,
     `[::${high}:${low}]`,
     `[64:ff9b::${high}:${low}]`,
-    `[64:ff9b:1::${high}:${low}]`,
+    // In the local range of NAT64, zeros count as a part of the prefix.
+    ...(Number.parseInt(`${high}${low}`, 16) === 0 ? [] : [`[64:ff9b:1::${high}:${low}]`]),
     `[2002:${high}:${low}::]`,
     `127.0.0.1@${text}`,
   ];

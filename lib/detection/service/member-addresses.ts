@@ -1,10 +1,10 @@
 import { clientAddress, isLocal, peerHost } from '#lib/consensus/readings/addresses.ts';
-import type { Found } from '#lib/detection/plan.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
 import type { ClusterConfig } from '../monitor-config.ts';
+import type { Members } from './member-lists.ts';
 
 const MAX_UNUSABLE = 20;
 
@@ -22,8 +22,6 @@ export const createMemberAddresses = (
 ) => {
   /** The address at which each member responded, by member id, and whether it advertised that one. */
   const answered = new Map<string, { readonly address: HostPort; readonly isOwn: boolean }>();
-  /** The name and address that others last listed for each member. Some members don't know their own. */
-  const listed = new Map<string, { readonly name: string | null; readonly address: HostPort | null }>();
   /** Ids of members that were already reported for an invalid address. */
   const unusable = new Set<string>();
 
@@ -59,24 +57,27 @@ export const createMemberAddresses = (
       answered.forEach((other, key) => other.address !== address || answered.delete(key));
       answered.set(id, { address, isOwn });
     },
-    of: (members: readonly MemberSeen[]): NonNullable<Found['members']> => {
+    /**
+     * @param known the members so far. A list may lack names and addresses: some members don't know their own, and one that is cut
+     * off may not know those of the others.
+     */
+    of: (members: readonly MemberSeen[], known: Members): Members => {
       for (const member of members) {
         if (isLocal(answered.get(member.id)?.address ?? '')) ourHosts.add(peerHost(member));
         if (hasMoved(member)) answered.delete(member.id);
       }
       // The address of a member that has left is free for its replacement.
       const taken = new Set(members.flatMap(({ id }) => answered.get(id)?.address ?? []));
+      const knownById = new Map(known.map((member) => [member.id, member]));
       return members.map((member) => {
         const { id, otherId } = member;
-        const before = listed.get(id);
+        const before = knownById.get(id);
         const address =
           answered.get(id)?.address ??
           [advertised(member), before?.address].find((each) => each != null && !taken.has(each)) ??
           null;
-        const name = member.name ?? before?.name ?? null;
-        listed.set(id, { name, address });
         if (address === null) nameUnusable(member);
-        return { id, otherId, name, address };
+        return { id, otherId, name: member.name ?? before?.name ?? null, address };
       });
     },
   };

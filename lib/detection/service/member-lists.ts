@@ -1,6 +1,6 @@
 import type { Found } from '#lib/detection/plan.ts';
 
-type Members = NonNullable<Found['members']>;
+export type Members = NonNullable<Found['members']>;
 type Member = Members[number];
 
 /** The entry of a list for the same member, or for the one that took its address or its unique name. */

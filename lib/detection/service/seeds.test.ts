@@ -268,3 +268,25 @@ test('a list that calls the members by their other ids changes nothing', async (
   seeds.follow('kv', [{ ...peer, id: 'i1', otherId: peer.id }]);
   assert.equal(seeds.known()?.members?.[0]?.name, 'a', 'a list without names renames nobody');
 });
+
+test('after a restart, a member that lists itself without name and address keeps the saved ones', async (t) => {
+  const seeds = start(t, [await serve(t, { now: null })], 'etcd');
+  const members = [1, 2, 3].map((i) => ({
+    id: `${i}`,
+    otherId: null,
+    name: `n${i}`,
+    address: `127.0.0.${i}:9`,
+  }));
+  seeds.restore({ 'seeds kv': JSON.stringify({ system: 'etcd', members, errors: {} }) });
+  await found(seeds, (now) => now.members !== null);
+  const listed = members.map(({ id, address }) => ({
+    id,
+    otherId: null,
+    name: null,
+    isLearner: false,
+    urls: id === '3' ? [] : [`http://${address}`],
+    peerUrls: [],
+  }));
+  seeds.follow('kv', listed);
+  assert.deepEqual(seeds.known()?.members, members);
+});

@@ -118,9 +118,7 @@ const listed = (
   members: readonly MemberSeen[],
   dropped: readonly string[] = [],
 ): NonNullable<Found['members']> => {
-  // A member that is cut off may not know the names of the others, and another name would make another node.
-  const nameOf = (id: string): string | null => found?.members?.find((each) => each.id === id)?.name ?? null;
-  const now = addresses.of(members).map((member) => ({ ...member, name: member.name ?? nameOf(member.id) }));
+  const now = addresses.of(members, found?.members ?? []);
   const gone =
     found?.members?.filter(
       ({ id }) => !dropped.includes(id) && members.every((member) => member.id !== id),

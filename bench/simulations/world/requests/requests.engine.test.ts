@@ -14,6 +14,7 @@ const SEEDS = {
   'a rate limit refuses the write check': 156,
   'a service never ends the requests of its outage': 109,
   'a password is changed and restored': 74,
+  'the monitor restarts while Redis Cluster refuses its password': 1,
   'a reload comes while the leader is unknown': 197,
   'a service hangs for over a minute': 456,
   'a member stays frozen for minutes': 79,

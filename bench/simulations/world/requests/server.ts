@@ -53,9 +53,10 @@ export class Server implements Peer {
 
   receive(socket: VirtualSocket, text: string): void {
     const [, path, command] =
-      /^(?:\w+ (\/\S*) HTTP|(?:AUTH .*\r\n)?(INFO|CONFIG|CLUSTER|SET))/.exec(text) ?? [];
+      /^(?:\w+ (\/\S*) HTTP|(?:AUTH .*\r\n)?(INFO|CONFIG|CLUSTER|DBSIZE|SET|QUIT))/.exec(text) ?? [];
     const endpoint = path ?? command;
     if (endpoint === undefined || !this.isRunning) return socket.reset();
+    if (endpoint === 'QUIT') return socket.respond('+OK\r\n');
     const hasLogin = /^(?:AUTH|authorization:) /m.test(text);
     if (this.#serve({ server: this, socket, endpoint, hasLogin }))
       this.servedAt.set(endpoint, this.#agenda.now);

@@ -53,6 +53,7 @@ const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`;
 
 const asRedis: Answer = (command, index, members) => {
   if (command === 'SET') return '+OK\r\n';
+  if (command === 'DBSIZE') return ':0\r\n';
   if (command === 'CONFIG') return '*0\r\n';
   const range = ({ address }: Server, i: number): string =>
     `*3\r\n:${SLOTS[i]?.replace('-', '\r\n:')}\r\n*2\r\n${bulk(address.replace(':80', ''))}:80\r\n`;
@@ -111,7 +112,7 @@ export const drawServices = (random: Random, agenda: Agenda, domain: string): Se
   }
   if (system === 'redis-cluster') {
     const entry = { system, ...listOf(members), ...LOGIN, write_check: {} };
-    return [{ ...base, vital: ['INFO'], ofClients: ['SET'], others: [], entry }];
+    return [{ ...base, vital: ['INFO'], ofClients: ['DBSIZE', 'SET'], others: [], entry }];
   }
   const hasWrite = random.chance(0.5);
   return [

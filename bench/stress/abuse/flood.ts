@@ -32,6 +32,10 @@ const isBusy = ({ route }: HostileRequest, { status, text }: Answer): boolean =>
     text.includes('"errorType":"timeout"') ||
     route.startsWith('HEAD /api/v1/'));
 
+/** Prometheus, too, responds to its disabled admin API with 500. */
+const isDisabled = ({ status, text }: Answer): boolean =>
+  status === 500 && text.includes('admin APIs disabled');
+
 const limitOf = ({ route }: HostileRequest): number => (route === PREVIEW ? PREVIEW_MS : MAX_MS);
 
 /** The fault in a response, or null if there is none. */
@@ -44,7 +48,7 @@ const judge = (request: HostileRequest, answer: Answer): readonly [fault: string
     return ['a foreign page or name was served', line];
   if (answer.status === null)
     return request.delivery === 'whole' ? ['a request got no answer', request.route] : null;
-  return answer.status >= 500 && !isBusy(request, answer) ? ['a wrong 5xx', line] : null;
+  return answer.status < 500 || isBusy(request, answer) || isDisabled(answer) ? null : ['a wrong 5xx', line];
 };
 
 export interface Flood {

@@ -7,8 +7,10 @@ import type { Simulation } from '../testdata/simulate.ts';
 
 import { patroni } from './patroni.ts';
 
-/** @param changed what member `i` adds to its status from the time 0 on */
-const shown = (changed: (i: number, tMs: number) => object, more: Partial<Simulation> = {}) => {
+/** What member `i` adds to its status from the time 0 on. */
+type Changed = (i: number, tMs: number) => object;
+
+const respondWith = (changed: Changed): Simulation['respond'] => {
   const bodies = responding((i, path, tMs) => {
     if (path !== '/leader') return {};
     return {
@@ -22,12 +24,13 @@ const shown = (changed: (i: number, tMs: number) => object, more: Partial<Simula
       ...(tMs >= 0 && changed(i, tMs)),
     };
   });
-  const respond: Simulation['respond'] = (member, target, tMs) => {
+  return (member, target, tMs) => {
     const reply = bodies(member, target, tMs);
     return reply?.body?.includes('cluster_unlocked') === true ? { ...reply, status: 503 } : reply;
   };
-  return lastShown(patroni, { port: 8008, endMs: 15_000, respond, ...more });
 };
+const shown = (changed: Changed, more: Partial<Simulation> = {}) =>
+  lastShown(patroni, { port: 8008, endMs: 15_000, respond: respondWith(changed), ...more });
 const ofReplica = (status: object) => shown((i) => (i === 3 ? status : {}));
 const UNLINKED = { replication_state: undefined };
 
@@ -70,4 +73,18 @@ test('a replica that doesn’t stream is named, but may replace a primary that h
 test('a member that starts again and again is reported, although none of its states lasts', () => {
   const state = (tMs: number): string => (tMs % 4000 < 2000 ? 'starting' : 'crashed');
   assert.match(shown((i, tMs) => (i === 3 ? { state: state(tMs) } : {})).said, /n3 reports “state: /);
+});
+
+test('replicas that are only silent aren’t called up and stuck', () => {
+  const respond: Simulation['respond'] = (member, target, tMs) =>
+    member !== 'n1' && tMs >= 0 ? null : respondWith(() => ({}))(member, target, tMs);
+  const { sentence, quorum } = shown(() => ({}), {
+    respond,
+    endMs: 12_000,
+    settings: { detection: { tolerate: '1m' } },
+  });
+  assert.deepEqual(
+    [sentence.code, quorum?.margin],
+    ['verdict.maybe-at-risk', { optimistic: 2, pessimistic: 0 }],
+  );
 });

@@ -207,14 +207,18 @@ export const withoutMembers = (
 ): ClusterSnapshot => {
   if (uncounted.size === 0) return view;
   const { writes, cluster, outlook, liveness } = view;
-  const leftWith = (...counted: MemberObstacle[]): number =>
-    Math.max(
+  /** Infinity if no member is left out: the outlook is stricter than the margin, which would then blame a member for that. */
+  const leftWith = (...counted: MemberObstacle[]): number => {
+    const isLeftOut = (node: NodeId): boolean => {
+      const obstacle = uncounted.get(node);
+      return obstacle !== undefined && !counted.includes(obstacle);
+    };
+    if (!uncounted.keys().some(isLeftOut)) return Infinity;
+    return Math.max(
       0,
-      outlook.marginWith((node) => {
-        const obstacle = uncounted.get(node);
-        return (obstacle === undefined || counted.includes(obstacle)) && liveness(node).state !== 'down';
-      }),
+      outlook.marginWith((node) => !isLeftOut(node) && liveness(node).state !== 'down'),
     );
+  };
   // Nothing shows which of the disputed members is at fault, so they keep their votes. One that we can't read may well help.
   const [atBest, atWorst] = [leftWith('disputed', 'unread'), leftWith('disputed')];
   const { optimistic, pessimistic } = writes.quorum.margin;

@@ -26,6 +26,10 @@ test('the monitor makes no plainly false claim, whatever fails', async () => {
   assert.deepEqual(outcomes.flatMap(failuresOf), []);
 });
 
+test('a loss of the monitor’s network that is too short to report makes no node down', async () => {
+  assert.deepEqual(failuresOf(await play(129)), []);
+});
+
 test('the same seed gives the same world, faults and claims', async () => {
   const transcript = async (): Promise<string[]> => {
     const lines: string[] = [];

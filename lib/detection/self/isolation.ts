@@ -75,8 +75,8 @@ export const createIsolation = (
   let localAt = NEVER;
   /** When a node that proves the network was last heard, without those that only count as heard. */
   let respondedAt = NEVER;
-  /** While isolation is suspected: since when, and the most hosts that were silent at once. */
-  let doubt: { readonly since: Ms; readonly hosts: number } | null = null;
+  /** While isolation is suspected: since when, the most hosts that were silent at once, and whether the network looks lost. */
+  let doubt: { readonly since: Ms; readonly hosts: number; readonly isLost: boolean | null } | null = null;
   let holds = false;
   /** When any node was last heard before the network was lost; null: not isolated. */
   let lostAt: Ms | null = null;
@@ -181,13 +181,16 @@ export const createIsolation = (
           ? 0
           : Math.max(doubt?.hosts ?? 0, silentHosts(quietMs, at.mono));
       if (hosts === 0 && !areAllDown(nodes, hasRemote)) {
+        // A loss that was too short to report has silenced the other nodes, too.
+        if (holds && doubt?.isLost === true) health.rest(at.mono);
         doubt = null;
         holds = false;
         return;
       }
       canaries.probe(at.mono);
-      doubt = { since: doubt?.since ?? at.mono, hosts };
-      const isLost = isNetworkLost(hosts, doubt.since);
+      const since = doubt?.since ?? at.mono;
+      const isLost = isNetworkLost(hosts, since);
+      doubt = { since, hosts, isLost };
       const workedAt = lastSignAt();
       // A network that has never worked can't be lost, and must not hold up verdicts for ever.
       holds = isLost !== false && workedAt !== NEVER;

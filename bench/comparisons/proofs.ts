@@ -43,7 +43,7 @@ export const COMPARISONS: Proofs = {
   promtool: {
     run: script('comparisons/promtool/main.ts'),
     does: 'the requests of promtool and Grafana, against Prometheus',
-    needs: 'prometheus, promtool',
+    needs: 'prometheus and promtool of version 3',
     isUnbuilt: true,
     isMarkdown: true,
   },

@@ -12,7 +12,7 @@ import { openAccounts } from '#lib/accounts/accounts.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { routes } from '#lib/engine/api/routes.ts';
 import { checkPanelTokens } from '#lib/engine/testdata/panel-tokens.ts';
-import { changeOf, pathFor, sendWith, startTwoClusters } from '#lib/engine/testdata/two-clusters.ts';
+import { changeOf, isTaken, pathFor, sendWith, startTwoClusters } from '#lib/engine/testdata/two-clusters.ts';
 import type { Send } from '#lib/engine/testdata/two-clusters.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
@@ -236,8 +236,7 @@ const routeRow = (route: Route): Row => {
     const { status } = response;
     if (status !== 401 && status !== 403) {
       await response.body?.cancel();
-      // An incident that lasts can't be closed by anybody.
-      if (need === 'edit orders' && !response.ok && !(status === 409 && route.path.endsWith('/close')))
+      if (need === 'edit orders' && !isTaken(route, response))
         throw new Error(`${line}: ${status}; \`changeOf\` needs a valid request for this route`);
       return { status, isRefused: false };
     }

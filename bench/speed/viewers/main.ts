@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { cpuByThread, memoryOf } from '#bench/comparisons/prometheus/peers.ts';
 import { startProduct } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import type { NodesDto } from '#lib/status/schema.ts';
+import type { ClustersDto, NodesDto } from '#lib/status/schema.ts';
 
 import { createSnippet, dataOf } from '../../../e2e/frames.ts';
 import { startFleet } from '../../../e2e/simulated-fleet.ts';
@@ -102,6 +102,10 @@ const bareUrl = `http://127.0.0.1:${port}`;
 const counts = async (): Promise<NodesDto['counts']> =>
   (await product.get<NodesDto>('/api/nodes?limit=1')).counts;
 await eventually('all are up', async () => (await counts()).up === 120);
+await eventually(
+  'all clusters have a verdict',
+  async () => (await product.get<ClustersDto>('/api/clusters')).clusters.length === fleet.groups.length,
+);
 await fleet.kill(({ zone }) => zone === 'us-east-1c');
 await eventually('a zone is down', async () => (await counts()).down === 30);
 const components = fleet.groups.map(({ name }, i) => ({ cluster: name, name: `Service ${i}` }));

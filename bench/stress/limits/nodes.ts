@@ -44,8 +44,7 @@ export const startNodes = async (count: number) => {
     /** How often a running node was called down. */
     falseAlarms: async (product: Product): Promise<number> => {
       const { events } = await product.get<EventsDto>('/api/events?limit=1000&kind=node.down');
-      return events.filter(({ title }) => ![...stopped].some((address) => title.text.includes(address)))
-        .length;
+      return events.filter(({ node }) => !stopped.has(node ?? '')).length;
     },
     stop: async (): Promise<void> => {
       await Promise.all([worker.terminate(), receiver.stop()]);

@@ -10,6 +10,7 @@ import { send, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import {
   alertNamed,
   changeOf,
+  isTaken,
   logInNew,
   MARKER,
   pathFor,
@@ -51,16 +52,13 @@ test('the editor of a cluster can make each change in it, and none in another', 
   const open = routes.filter(({ isForClusterEditors }) => isForClusterEditors);
   assert.ok(open.length >= 15);
   for (const route of open) {
-    // The incidents last, so that even their editors can't close them yet. Configured nodes can't be forgotten.
-    const isTaken = ({ ok, status }: Response): boolean =>
-      route.path.endsWith('/close') || route.path === '/api/nodes/{node}' ? status === 409 : ok;
     const [own, other] = [await changeOf(root, route, 'orders'), await changeOf(root, route, 'billing')];
     assert.deepEqual(
       [
         (await omar(...other)).status,
         (await deploy(...own)).status,
-        isTaken(await omar(...own)),
-        isTaken(await deploy(...other)),
+        isTaken(route, await omar(...own)),
+        isTaken(route, await deploy(...other)),
       ],
       [403, 403, true, true],
       own[0],

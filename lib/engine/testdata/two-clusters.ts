@@ -184,3 +184,7 @@ export const changeOf = async (
   `${method.toUpperCase()} ${await pathFor(editor, path, cluster)}`,
   { version: '*', body: (await BODIES[`${method} ${path}`]?.(cluster, editor)) ?? {} },
 ];
+
+/** Whether a request of `changeOf` got through. The incidents last, so nobody can close them, and configured nodes can't be forgotten. */
+export const isTaken = ({ path }: { readonly path: string }, { ok, status }: Response): boolean =>
+  path.endsWith('/close') || path === '/api/nodes/{node}' ? status === 409 : ok;

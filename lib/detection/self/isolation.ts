@@ -75,8 +75,8 @@ export const createIsolation = (
   let localAt = NEVER;
   /** When a node that proves the network was last heard, without those that only count as heard. */
   let respondedAt = NEVER;
-  /** While isolation is suspected: since when, the most hosts that were silent at once, and whether the network looks lost. */
-  let doubt: { readonly since: Ms; readonly hosts: number; readonly isLost: boolean | null } | null = null;
+  /** While isolation is suspected: since when, the most hosts that were silent at once, and since when the network looks lost. */
+  let doubt: { readonly since: Ms; readonly hosts: number; readonly lostFrom: Ms | null } | null = null;
   let holds = false;
   /** When any node was last heard before the network was lost; null: not isolated. */
   let lostAt: Ms | null = null;
@@ -181,8 +181,8 @@ export const createIsolation = (
           ? 0
           : Math.max(doubt?.hosts ?? 0, silentHosts(quietMs, at.mono));
       if (hosts === 0 && !areAllDown(nodes, hasRemote)) {
-        // A loss that was too short to report has silenced the other nodes, too.
-        if (holds && doubt?.isLost === true) health.rest(at.mono);
+        // A loss that was too short to report is no node's silence. It gets no rest, or a series of them would hide an outage.
+        if (doubt?.lostFrom != null) health.deaf(doubt.lostFrom, at.mono);
         doubt = null;
         holds = false;
         return;
@@ -190,16 +190,13 @@ export const createIsolation = (
       canaries.probe(at.mono);
       const since = doubt?.since ?? at.mono;
       const isLost = isNetworkLost(hosts, since);
-      doubt = { since, hosts, isLost };
       const workedAt = lastSignAt();
       // A network that has never worked can't be lost, and must not hold up verdicts for ever.
       holds = isLost !== false && workedAt !== NEVER;
-      if (
-        isLost === true &&
-        holds &&
-        health.heardNobodyFor(workedAt, at.mono) >= (hosts === 0 ? OUTAGE_CERTAIN_MS : CERTAIN_MS)
-      )
-        begin(workedAt, at);
+      const lostFrom = isLost === true && holds ? workedAt : null;
+      doubt = { since, hosts, lostFrom };
+      const certainMs = hosts === 0 ? OUTAGE_CERTAIN_MS : CERTAIN_MS;
+      if (lostFrom !== null && health.heardNobodyFor(lostFrom, at.mono) >= certainMs) begin(lostFrom, at);
     },
     holds: () => holds,
     isIsolated: () => lostAt !== null,

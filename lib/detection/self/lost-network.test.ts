@@ -147,3 +147,18 @@ test('reports isolation when a canary falls silent together with the only node',
     '29.1 node.down: 10.0.0.1:1 is down: no heartbeat for 10 s.',
   ]);
 });
+
+test('a series of short losses of the network neither hides an outage nor causes one', () => {
+  const outagesWith = (dead: readonly string[]): string[] => {
+    const { run } = begin(
+      (node, at) => {
+        const isCut = at >= 20_000 && (at - 20_000) % 3000 < 2000;
+        return isCut || (at >= 23_000 && dead.includes(node)) ? 'nothing' : 'ok';
+      },
+      { config: CONFIG + CANARY },
+    );
+    return run(45_000).flatMap((line) => /node\.down|quorum\.lost/.exec(line) ?? []);
+  };
+  assert.deepEqual(outagesWith(['n2', 'n3']), ['node.down', 'node.down', 'quorum.lost']);
+  assert.deepEqual(outagesWith([]), []);
+});

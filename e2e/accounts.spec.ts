@@ -118,9 +118,12 @@ test('a logout doesn’t lead back to its page, even if a background read notice
 }) => {
   await logIn(page, product.url);
   await openPage(page, `${product.url}/settings/accounts`);
-  // The server ends the session, but the page never gets the answer.
-  await page.route('**/api/session', (route) => route.fetch());
+  // The server ends the session, but the page never gets the answer. The test passes the logout on itself:
+  // a route handler would also pass on the login page's reads, which may outlive the test and fail a later one.
+  await page.route('**/api/session', () => undefined);
+  const logout = page.waitForRequest((request) => request.method() === 'DELETE');
   await page.getByRole('button', { name: 'Log out' }).click();
+  await expect(await page.request.fetch(await logout)).toBeOK();
   await page.waitForURL(/\/login/);
   expect(page.url()).toBe(`${product.url}/login`);
 });

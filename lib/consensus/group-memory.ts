@@ -13,6 +13,8 @@ import { createGaps } from './view/gaps.ts';
 import type { Gaps } from './view/gaps.ts';
 import { createDepartures } from './view/members/departures.ts';
 import type { Departures } from './view/members/departures.ts';
+import { createFormerRoles } from './view/members/former-roles.ts';
+import type { FormerRoles } from './view/members/former-roles.ts';
 import { createIdentity } from './view/members/identity.ts';
 import type { Identity } from './view/members/identity.ts';
 import { createOwnReports } from './view/members/own-reports.ts';
@@ -37,6 +39,7 @@ export interface GroupMemory {
   readonly recovery: Recovery;
   readonly followUncounted: Uncounted;
   readonly followOwnReports: OwnReports;
+  readonly withFormerRoles: FormerRoles;
 }
 
 export const createMemory = (
@@ -51,6 +54,7 @@ export const createMemory = (
   gaps: createGaps(adapter),
   followUncounted: createUncounted(),
   followOwnReports: createOwnReports(),
+  withFormerRoles: createFormerRoles(restored),
   recovery: createRecovery(
     new Map(
       Object.entries(adapter?.fields ?? {}).flatMap(([name, rules]) =>

@@ -32,6 +32,7 @@ import { isExplained, reportsTrouble } from './view/clients/explained.ts';
 import type { ClusterPlan } from './view/cluster-plan.ts';
 import type { Headings } from './view/headings.ts';
 import { POLICIES } from './view/leader/leadership-policy.ts';
+import { withOwnWrites } from './view/leader/split.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import type { MemberIndexes, PeerLiveness } from './view/log/member-numbers.ts';
 import { withDropped } from './view/members/dropped.ts';
@@ -379,7 +380,11 @@ export const createGroup = (
         if (isCrashed === true || isMaintained === true) leaderChanges.stopped(node, mono);
       }
       const ownReports = memory.followOwnReports(ids, seen, view.known);
-      const shown = withWords(shownCluster(snapshot), ownReports);
+      const shown = memory.withFormerRoles(
+        withOwnWrites(withWords(shownCluster(snapshot), ownReports), adapter, view.known),
+        seen.evidence.fresh,
+        standby !== null,
+      );
       const { status: cluster = shown, events = [] } =
         identity?.follow(shown, { ...snapshot.evidence, writable: clients.writable }, liveness, mono) ?? {};
       const unread = unreadableIn(cluster, liveness);

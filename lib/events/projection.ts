@@ -159,6 +159,10 @@ export const ClusterStatusSchema = z.object({
       leader: z.string().nullable(),
       /** The other replica through which it follows the leader. Absent: it follows directly. */
       source: z.string().optional(),
+      /** While it doesn't report: its last role. `replaced`: it led, and another has led since. Absent: never seen. */
+      formerRole: z.enum(['primary', 'replaced', 'replica']).optional(),
+      /** While several lead: where the writes begin that only it has. Empty: it has none. Absent: not known. */
+      ownWrites: z.string().optional(),
       agrees: z.boolean().nullable(),
       readError: z.string().nullable(),
     }),

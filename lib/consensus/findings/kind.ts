@@ -12,6 +12,8 @@ import type { Topic } from '../readings/adapter.ts';
 import type { Wording } from '../verdict/wording.ts';
 import type { FindingAlert } from './alerts.ts';
 import type { Facts } from './facts.ts';
+import type { Writers } from './one-writer.ts';
+import type { NodeLookup } from './safe-step.ts';
 
 /** What a check has found, as far as the facts don't have it in that form. */
 export interface Evidence {
@@ -75,6 +77,8 @@ interface Declared {
   readonly next?: ((params: StepParams) => Text) | Exemption;
   /** Required if `next` stops, restarts or erases its subjects: the step for while the cluster may need them. */
   readonly withoutStop?: (params: StepParams) => Text;
+  /** Replaces `next` where that could leave a cluster with two writers. Required if `next` brings members back: `asReplicas`. */
+  readonly nextAmong?: (cluster: Writers, subjects: readonly NodeId[], nodeOf: NodeLookup) => Text | null;
   /**
    * Whether a maintenance can explain it. True: it does so for the members that are in maintenance. Absent: it is
    * reported whatever is planned.

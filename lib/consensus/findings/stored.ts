@@ -3,6 +3,7 @@ import { findingsIn } from '#lib/model/clusters/finding.ts';
 import type { Judged, ShownFinding } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 
+import type { Writers } from './one-writer.ts';
 import { kindOf } from './registry.ts';
 import { safeStep } from './safe-step.ts';
 import type { NodeLookup } from './safe-step.ts';
@@ -56,7 +57,7 @@ export const namesCause = (finding: Pick<ShownFinding, 'kind' | 'reason'>): bool
 /** What to do about a finding; null: nothing, or a maintenance explains it. */
 export const nextStepFor = (
   finding: ShownFinding,
-  cluster: Pick<ClusterStatus, 'name' | 'system' | 'stoppable'>,
+  cluster: Writers & Pick<ClusterStatus, 'stoppable'>,
   nodeOf: NodeLookup = () => undefined,
 ): Text | null => {
   const { name, system } = cluster;
@@ -70,8 +71,10 @@ export const nextStepFor = (
     limit,
     isPlanned,
   } = finding;
-  const { next, withoutStop } = kindOf(finding) ?? {};
+  const { next, nextAmong, withoutStop } = kindOf(finding) ?? {};
   if (typeof next !== 'function' || isPlanned === true) return null;
+  const better = nextAmong?.(cluster, subjects, nodeOf) ?? null;
+  if (better !== null) return better;
   const names = subjects.map((id) => nodeOf(id)?.name ?? id);
   const nodes = [...names, ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', ');
   const params = {

@@ -50,6 +50,11 @@ export interface Adapter<Own extends string = never> {
   readonly listsNeighbors?: true;
   /** The states of a replica that show only beside the report of its leader. They replace its own symptoms. */
   readonly statesBeside?: (replica: Fields, leader: Fields) => readonly StateSeen[];
+  /**
+   * Where the writes of a leader begin that other leaders lack, in the system's notation. Empty: it has none. Null: not known.
+   * It is stored, so it must not change with each write.
+   */
+  readonly writesBeside?: (own: Fields, others: readonly Fields[]) => string | null;
   /** Members list only the peers that they are connected to. So messages from any other member don't reach them. */
   readonly listsConnected?: true;
   readonly electionTimeoutMs: Ms;

@@ -53,6 +53,8 @@ export interface Statement {
   readonly leader: string | null;
   /** The other replica through which it follows that leader. */
   readonly source?: NodeId;
+  /** The server that it names itself, where `leader` was completed from other statements. */
+  readonly namedLeader?: string | null;
   readonly commitIndex: string | null;
   readonly appliedIndex: string | null;
   /** The oldest entry that the member still has in its log; null: not reported. */

@@ -1,4 +1,5 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { splitStep } from '#lib/consensus/findings/one-writer.ts';
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import {
   causesIn,
@@ -18,10 +19,12 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import { isBad } from '../incidents/troubles.ts';
-import { ownCause, restartStep } from './node-cause.ts';
+import { ownCause, restartStep, returnStep } from './node-cause.ts';
 import type { Cause } from './node-cause.ts';
 import { quotesOf } from './own-words.ts';
 import { concise, isSilent, namesIn, subjectsOf } from './sentences.ts';
+
+const OF_RIVALS = ['next.split-brain', 'next.rivals'];
 
 /** A diagnosis takes some seconds to end. It doesn't count once a node that it would restart is up, or the cluster is healthy. */
 export const currentDiagnosis = (cluster: ClusterStatus, nodeOf: NodeLookup): DiagnosisStatus | null => {
@@ -29,7 +32,16 @@ export const currentDiagnosis = (cluster: ClusterStatus, nodeOf: NodeLookup): Di
   if (diagnosis === undefined || (level === 'healthy' && diagnosis.isQuiet !== true)) return null;
   const restarted = (diagnosis.restarts ?? []).flatMap((id) => nodeOf(id) ?? []);
   if (!restarted.every(isSilent)) return null;
-  return { ...diagnosis, next: diagnosis.next && restartStep(diagnosis.next, restarted, [cluster]) };
+  const { next } = diagnosis;
+  if (next === null) return diagnosis;
+  if (restarted.length > 0) return { ...diagnosis, next: restartStep(next, restarted, [cluster]) };
+  const leaders = cluster.members.flatMap(({ node, role }) => (role === 'leader' ? node : []));
+  const split =
+    OF_RIVALS.includes(next.code) && leaders.length > 1 ? splitStep(cluster, leaders, nodeOf) : null;
+  const named = diagnosis.nodes
+    .flatMap((id) => nodeOf(id) ?? [])
+    .filter(({ name }) => namesIn(next).includes(name));
+  return { ...diagnosis, next: split ?? returnStep(next, named, [cluster]) };
 };
 
 /** The verdict on a job may be about a silent rack or zone. That is its cause, and its `why` tells of the other nodes. */

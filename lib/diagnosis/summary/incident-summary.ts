@@ -1,4 +1,5 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
+import { formerPrimaries, isUnmanaged } from '#lib/consensus/findings/one-writer.ts';
 import { causesIn, isDirect } from '#lib/consensus/findings/stored.ts';
 import { headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events/projection.ts';
@@ -150,11 +151,24 @@ const placeMoment = (
     ...(elsewhere.length === 0 ? [] : [nodesText(elsewhere)]),
     ...unwell.map(placeCause),
   ];
-  const next = message('next.place', {
+  const where = {
     kind: place.kind,
     names: listed(silent.map(({ name }) => name)),
     risk: parts.some(({ harm }) => harm === 'risk') ? 'yes' : 'no',
-  });
+  };
+  const former = parts.flatMap(({ cluster, nodes }) =>
+    isUnmanaged(cluster)
+      ? nodes.filter(({ id }) => formerPrimaries(cluster).some(({ node }) => node === id))
+      : [],
+  );
+  const next =
+    former.length === 0
+      ? message('next.place', where)
+      : message('next.place-fenced', {
+          ...where,
+          nodes: former.map(({ name }) => name).join(', '),
+          count: former.length,
+        });
   const isTitle =
     otherPlaces.length === 0 &&
     parts.every((part) => own.includes(part) || !harmsClients(effectOf(part.cluster))) &&

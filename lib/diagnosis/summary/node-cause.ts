@@ -1,5 +1,7 @@
 import { findingIn } from '#lib/consensus/findings/lookup.ts';
+import { asReplicas, mayBeReplaced, rejoinStep } from '#lib/consensus/findings/one-writer.ts';
 import { isCrashed, safeStep } from '#lib/consensus/findings/safe-step.ts';
+import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { nextStepFor, toldOf } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
@@ -27,17 +29,41 @@ const dependencyStep = (cluster: ClusterStatus): Text | null => {
   return lost === undefined ? null : nextStepFor(lost, cluster);
 };
 
-/** A step that restarts silent nodes, or another one while their clusters may need them. */
+const RESTARTS = ['next.restart', 'next.restart.host'];
+
+/** A step after which silent nodes return, as by repairing their host, or another one if they would do so as a second primary. */
+export const returnStep = (
+  text: Text,
+  nodes: readonly NodeStatus[],
+  clusters: readonly ClusterStatus[],
+): Text => {
+  const ids = nodes.map(({ id }) => id);
+  const nodeOf: NodeLookup = (id) => nodes.find((node) => node.id === id);
+  const [rejoin = text] =
+    ids.length === 0 ? [] : clusters.flatMap((each) => asReplicas(each, ids, nodeOf) ?? []);
+  return rejoin;
+};
+
+/** A step that restarts silent nodes, or another one while their clusters may need them, or have replaced them. */
 export const restartStep = (
   text: Text,
   nodes: readonly NodeStatus[],
   clusters: readonly ClusterStatus[],
 ): Text => {
   const params = { nodes: nodes.map(({ name }) => name).join(', '), count: nodes.length };
+  const stops = nodes.map(({ id }) => id);
+  const nodeOf: NodeLookup = (id) => nodes.find((node) => node.id === id);
+  const [rejoin] = clusters.flatMap((cluster) => rejoinStep(cluster, stops, nodeOf) ?? []);
+  const isOfPrimary =
+    RESTARTS.includes(text.code) && clusters.some((cluster) => mayBeReplaced(cluster, stops));
   return safeStep(
-    { text, stops: nodes.map(({ id }) => id), otherwise: message('next.not-responding', params) },
+    {
+      text: rejoin ?? (isOfPrimary ? message('next.restart-primary', params) : text),
+      stops,
+      otherwise: returnStep(message('next.not-responding', params), nodes, clusters),
+    },
     clusters,
-    (id) => nodes.find((node) => node.id === id),
+    nodeOf,
   );
 };
 
@@ -58,7 +84,10 @@ export const ownCause = (node: NodeStatus, clusters: readonly ClusterStatus[]): 
   if (accepts === undefined) return { cause: [message('incident.nodes.silent', params)], next: null };
   return accepts
     ? { cause: [message('cause.frozen', params)], next }
-    : { cause: [message('cause.unreachable', params)], next: message('next.host', params) };
+    : {
+        cause: [message('cause.unreachable', params)],
+        next: returnStep(message('next.host', params), [node], clusters),
+      };
 };
 
 /** The part of a diagnosis that is about one node, without the other nodes that it lists. */
@@ -109,8 +138,9 @@ export const nodeCause = (node: NodeStatus, clusters: readonly ClusterStatus[]):
   // A process that waits for its dependency looks frozen, and recovers with it.
   const [step = null] = isCrashed(node) ? [] : clusters.flatMap((cluster) => dependencyStep(cluster) ?? []);
   const probed = ownCause(node, clusters);
+  const next = step ?? diagnosed.next ?? probed.next;
   return {
     cause: node.failure === undefined && diagnosed.cause.length > 0 ? diagnosed.cause : probed.cause,
-    next: step ?? diagnosed.next ?? probed.next,
+    next: next && returnStep(next, [node], clusters),
   };
 };

@@ -52,6 +52,10 @@ export interface DeclaredFields {
   logTermStarts: Texts;
   termStart: Integer;
   endedTerm: Integer;
+  /** The position at which it was promoted. */
+  promotedAt: number;
+  /** For each server whose writes it is known to have: the name of that server in GTIDs, a space, and the last number. */
+  history: Texts;
   /** The time of its last write, if it has no log position. */
   writtenAt: number;
 

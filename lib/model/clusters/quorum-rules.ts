@@ -12,6 +12,8 @@ export interface QuorumTraits {
   readonly hasStandbys: boolean;
   /** Whether a server leads just by being set up that way, so that nothing keeps a second one from taking writes too. */
   readonly isSelfDeclared: boolean;
+  /** Whether a leader that was replaced may come back writable, depending on how it is started. */
+  readonly mayReturnWritable: boolean;
   /** False: nothing is known to replace its leader, so the margin counts only the other members. */
   readonly failsOver: boolean;
   /** Whether its members are agents, each beside a database that may fail by itself. */
@@ -33,6 +35,7 @@ const VOTERS: QuorumTraits = {
   hasSentinels: false,
   hasStandbys: false,
   isSelfDeclared: false,
+  mayReturnWritable: false,
   failsOver: true,
   hasAgents: false,
   isPlainMajority: false,
@@ -49,15 +52,22 @@ export const QUORUM: Readonly<Record<QuorumRule, QuorumTraits>> = {
   hierarchical: VOTERS,
   flexible: VOTERS,
   'min-isr': VOTERS,
-  sentinels: { ...VOTERS, needsMajority: false, hasSentinels: true },
-  standby: { ...VOTERS, needsMajority: false, hasStandbys: true, hasAgents: true },
+  sentinels: { ...VOTERS, needsMajority: false, hasSentinels: true, mayReturnWritable: true },
+  standby: { ...VOTERS, needsMajority: false, hasStandbys: true, hasAgents: true, mayReturnWritable: true },
   lease: { ...VOTERS, needsMajority: false, hasStandbys: true },
-  manual: { ...VOTERS, needsMajority: false, hasStandbys: true, isSelfDeclared: true, failsOver: false },
+  manual: {
+    ...VOTERS,
+    needsMajority: false,
+    hasStandbys: true,
+    isSelfDeclared: true,
+    mayReturnWritable: true,
+    failsOver: false,
+  },
   operator: { ...VOTERS, needsMajority: false, hasStandbys: true, isSelfDeclared: true },
   controllers: { ...VOTERS, stopsWithoutLeader: false, stopsWithoutQuorum: false },
   metadata: { ...VOTERS, stopsWithoutLeader: false, hasDataMajorities: true },
   monitors: VOTERS,
   placement: VOTERS,
   component: { ...VOTERS, isByView: true, hasLeader: 'never' },
-  view: { ...VOTERS, isByView: true, hasLeader: 'sometimes' },
+  view: { ...VOTERS, isByView: true, hasLeader: 'sometimes', mayReturnWritable: true },
 };

@@ -8,7 +8,7 @@ import { isStalled, waitingRules } from '../waiting.ts';
 import type { WaitingField } from '../waiting.ts';
 
 import { SLOTS, UNARCHIVED } from './charts.ts';
-import { standbyRules, statesBeside } from './standby.ts';
+import { standbyRules, statesBeside, writesBeside } from './standby.ts';
 import type { StandbyField } from './standby.ts';
 import { STATES } from './states.ts';
 
@@ -40,6 +40,7 @@ const status: Rules<StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'wa
   appliedIndex: [{ field: 'commitIndex' }, { json: 'replayed' }],
   lastIndex: [{ field: 'commitIndex' }, { json: 'received' }],
   firstIndex: { json: 'oldest' },
+  promotedAt: { json: 'promotedAt' },
 
   receiver: { json: 'receiver' },
   // A receiver that fails at once starts again every few seconds, and says for a moment that it streams.
@@ -121,6 +122,7 @@ export const postgresql: System = {
   leadership: 'primary',
   listsNeighbors: true,
   statesBeside,
+  writesBeside,
   forgets: true,
   electionTimeoutMs: 5000,
   // PostgreSQL notices a silent replica after `wal_sender_timeout`: 60 s by default.

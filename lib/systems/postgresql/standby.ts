@@ -77,3 +77,10 @@ export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary)
     return [{ words: `timeline: ${text(own.term)}`, state: OTHER_TIMELINE }];
   return received < Number(primary.firstIndex ?? 0) ? [{ words: at, state: WAL_REMOVED }] : [];
 };
+
+/** Where the timelines have forked. Only the server that was promoted knows, until it restarts. */
+export const writesBeside: NonNullable<Adapter['writesBeside']> = (own, others) => {
+  const [newer, older, third] = [own, ...others].sort((a, b) => Number(b.term) - Number(a.term));
+  const isFork = third === undefined && Number(newer?.term) === Number(older?.term ?? Number.NaN) + 1;
+  return isFork && typeof newer?.promotedAt === 'number' ? lsnOf(newer.promotedAt) : null;
+};

@@ -28,6 +28,7 @@ export const STATUS_QUERY = message(
   'primary', CASE WHEN NOT pg_is_in_recovery() THEN json_build_object(
     'position', pg_current_wal_flush_lsn() - '0/0',
     'walFile', pg_walfile_name(pg_current_wal_lsn()),
+    'promotedAt', CASE WHEN pg_last_wal_receive_lsn() IS NOT NULL THEN pg_last_wal_replay_lsn() - '0/0' END,
     'standbyNames', current_setting('synchronous_standby_names'),
     'synchronousCommit', current_setting('synchronous_commit'),
     'isReadOnly', CASE WHEN current_setting('default_transaction_read_only')::bool THEN (
@@ -104,6 +105,8 @@ const Standby = z.object({
 const Primary = z.object({
   position: z.number(),
   walFile: z.string(),
+  /** Null: it hasn't been a standby since it started. */
+  promotedAt: z.number().nullish(),
   standbyNames: z.string(),
   synchronousCommit: z.string(),
   isReadOnly: z.boolean(),
@@ -151,7 +154,7 @@ export const standbysNeeded = (names: string): number =>
   names.trim() === '' ? 0 : Number(/^\s*(?:first|any)?\s*(\d+)\s*\(/i.exec(names)?.[1] ?? 1);
 
 const primaryOf = (primary: z.infer<typeof Primary>, { senders }: Row, { wal }: Files) => {
-  const { position, walFile, standbyNames, synchronousCommit, isReadOnly, waiting } = primary;
+  const { position, walFile, promotedAt, standbyNames, synchronousCommit, isReadOnly, waiting } = primary;
   const needed = /^(?:off|local)$/.test(synchronousCommit) ? 0 : standbysNeeded(standbyNames);
   const confirmers = (senders ?? []).filter(
     ({ sync, state }) => sync !== 'async' && /^(?:streaming|stopping)$/.test(state),
@@ -161,6 +164,7 @@ const primaryOf = (primary: z.infer<typeof Primary>, { senders }: Row, { wal }: 
     role: 'primary',
     timeline: timelineOf(walFile),
     position,
+    promotedAt,
     oldest: wal && segmentStart(wal.oldest, wal.segmentBytes),
     needed,
     confirmers: confirmers.map(({ name }) => name),

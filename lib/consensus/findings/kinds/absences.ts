@@ -6,6 +6,7 @@ import { CHECK_NEEDS_LOGIN, CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alert
 import { reported } from '../facts.ts';
 import { about, cause } from '../kind.ts';
 import { membersIn, pausedNodes } from '../nodes.ts';
+import { asReplicas } from '../one-writer.ts';
 
 const turnsAway = ({ withheld, failure, closes }: NodeLiveness): boolean =>
   withheld && (failure?.kind === 'answer' || closes === true);
@@ -60,6 +61,7 @@ export const ABSENCES = {
     canBePlanned: true,
     alerts: ['NodeDown'],
     next: ({ nodes }) => message('next.bring-back', { nodes }),
+    nextAmong: asReplicas,
   }),
   suspect: cause({
     meaning: 'A member has been silent for longer than usual.',
@@ -71,6 +73,7 @@ export const ABSENCES = {
     canBePlanned: true,
     alerts: ['NodeSuspect'],
     next: ({ nodes }) => message('next.suspect', { nodes }),
+    nextAmong: asReplicas,
   }),
   missed: cause({
     meaning: 'Its peers have just lost a member, and it hasn’t responded to Quorate since.',

@@ -12,6 +12,7 @@ import type { ReportedFacts } from '../facts.ts';
 import { leaderlessGroups, servesWithoutVotes } from '../groups.ts';
 import { about, impact, unexplained } from '../kind.ts';
 import { areAll, areMostReplicasDown, countsNodes, dataNodes, downReplicas, idleMembers } from '../nodes.ts';
+import { asReplicas, splitStep } from '../one-writer.ts';
 import { hasVotes, lacksVotes, ruleOf } from '../votes.ts';
 import { troubledHolder } from './lock.ts';
 import { refusing } from './refusals.ts';
@@ -45,6 +46,7 @@ export const OUTAGES = {
       },
     ],
     next: ({ name }) => message('next.split-brain', { cluster: name }),
+    nextAmong: splitStep,
   }),
   'all-down': impact({
     meaning: 'All nodes are down.',
@@ -60,6 +62,7 @@ export const OUTAGES = {
       worded(message('verdict.nodes-none', { name, size: nodes.length === 1 ? 'one' : 'many' })),
     alerts: ['NodeDown', WRITES_FAILING],
     next: ({ name }) => message('next.members', { name }),
+    nextAmong: asReplicas,
   }),
   'no-primary': impact({
     meaning: 'The database is stopped or silent on the member that holds the leader lock.',
@@ -78,6 +81,7 @@ export const OUTAGES = {
     say: reported(quorumLostWording),
     alerts: [QUORUM_LOST, NO_LEADER],
     next: ({ name }) => message('next.members', { name }),
+    nextAmong: asReplicas,
   }),
   'no-leader': impact({
     meaning: 'There has been no leader for two election timeouts, although enough voters are up.',

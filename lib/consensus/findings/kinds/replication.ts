@@ -9,6 +9,7 @@ import { reported } from '../facts.ts';
 import type { ReportedFacts } from '../facts.ts';
 import { about, cause, unexplained } from '../kind.ts';
 import { areSomeAway, lacksOnlyMaintained, membersIn } from '../nodes.ts';
+import { splitStep } from '../one-writer.ts';
 import { ruleOf } from '../votes.ts';
 import { isLockFree } from './lock.ts';
 
@@ -163,6 +164,7 @@ export const REPLICATION_FAULTS = {
       },
     ],
     next: ({ name }) => message('next.rivals', { cluster: name }),
+    nextAmong: splitStep,
   }),
   'no-lock': cause({
     meaning: 'No member holds the leader lock.',

@@ -17,6 +17,7 @@ import { lastedMs, reported } from '../facts.ts';
 import { servesWithoutVotes } from '../groups.ts';
 import { about, impact, unexplained } from '../kind.ts';
 import { areMostReplicasDown, dataNodes, downReplicas } from '../nodes.ts';
+import { asReplicas } from '../one-writer.ts';
 import { hasUnlistedSpare, hasVotes, lacksSpare, lacksVotes, removedVoters, ruleOf } from '../votes.ts';
 
 /** A planned stop of the leader may leave a cluster without one for this long. */
@@ -75,6 +76,7 @@ export const RISKS = {
     say: reported(quorumLostWording),
     alerts: [QUORUM_LOST, NO_LEADER],
     next: ({ name }) => message('next.members', { name }),
+    nextAmong: asReplicas,
   }),
   'replicas-down': impact({
     meaning: 'Several members are down, and may hold most replicas of some data.',

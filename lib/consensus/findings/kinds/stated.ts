@@ -1,11 +1,13 @@
 import { message } from '#lib/messages/message.ts';
 import type { NamedLimit } from '#lib/model/risks/limit.ts';
 
-import { MEMBER_NOT_SERVING } from '../alerts.ts';
+import { CLUSTER_DEGRADED, MEMBER_NOT_SERVING } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, directCause, naming, unexplained } from '../kind.ts';
+import type { Cause } from '../kind.ts';
 import { failedAtLimit, limitStep, resourceName } from '../limits.ts';
 import { membersIn } from '../nodes.ts';
+import { asReplicas, formerPrimaries, isUnmanaged, rejoinStep } from '../one-writer.ts';
 import { PAST_POD_CAUSES, podCauseText, podFindings, podStep } from '../pods.ts';
 import { states } from '../stated.ts';
 
@@ -13,6 +15,10 @@ import { states } from '../stated.ts';
 const OF_ITS_FAILURE = ['NodeDown', 'WritesFailing', 'MemberNotServing', 'MemberUnreadable'];
 
 const DISK: NamedLimit = { resource: 'disk', part: '' };
+
+/** Whoever repairs a member starts it next. The cause says what to repair, and it may be known of no member. */
+const ifFormerPrimary: NonNullable<Cause['nextAmong']> = (cluster, subjects, nodeOf) =>
+  subjects.length === 0 ? null : asReplicas(cluster, subjects, nodeOf);
 
 /** Causes that a member, or a connection to it, states or shows. They outrank whatever is inferred from the symptoms. */
 export const STATED_FAULTS = {
@@ -26,6 +32,7 @@ export const STATED_FAULTS = {
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
     next: ({ nodes, system, limit = DISK }) => limitStep(limit, nodes, system),
+    nextAmong: ifFormerPrimary,
   }),
   'disk-full': directCause({
     meaning: 'An error of a member or of the write check says that no space is left.',
@@ -36,6 +43,7 @@ export const STATED_FAULTS = {
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
     next: (subjects) => message('next.free-disk', naming(subjects)),
+    nextAmong: ifFormerPrimary,
   }),
   'disk-failed': directCause({
     meaning: 'An error says that a disk has failed, or that its file system is read-only.',
@@ -46,6 +54,7 @@ export const STATED_FAULTS = {
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
     next: (subjects) => message('next.repair-disk', naming(subjects)),
+    nextAmong: ifFormerPrimary,
   }),
   sealed: directCause({
     meaning: 'A Vault server says that it is sealed.',
@@ -113,6 +122,32 @@ export const STATED_FAULTS = {
     alerts: ['NodeDown'],
     next: ({ nodes, system }) =>
       message('next.fail-over', { nodes, by: system === 'redis' ? 'sentinel' : 'cluster' }),
+  }),
+  stranded: directCause({
+    meaning: 'A replica still follows a former primary that is down, and nothing points it at the new one.',
+    find: reported(({ cluster, view, liveness }) => {
+      if (!isUnmanaged(cluster) || view.leader.state !== 'one') return null;
+      const gone = formerPrimaries(cluster).flatMap(({ node }) =>
+        liveness(node).state === 'down' ? node : [],
+      );
+      return about(
+        [...view.outlook.statedBy.values()].filter(
+          ({ role, standby, leader, namedLeader = leader }) =>
+            role !== 'leader' && standby === 'detached' && gone.includes(namedLeader ?? ''),
+        ),
+      );
+    }),
+    tell: ({ nodes, count }) => message('why.stranded', { nodes, count }),
+    past: { 'why.stranded': 'past.stranded' },
+    alerts: [CLUSTER_DEGRADED],
+    next: ({ nodes }) => message('next.logs', { nodes }),
+    nextAmong: (cluster, subjects, nodeOf) =>
+      rejoinStep(
+        cluster,
+        formerPrimaries(cluster).map(({ node }) => node),
+        nodeOf,
+        subjects,
+      ),
   }),
   pod: directCause({
     meaning:

@@ -12,6 +12,7 @@ import { lastedMs, reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';
 import { about, cause, directCause, findOut, impact, unexplained } from '../kind.ts';
 import type { Cause, Evidence, StepParams } from '../kind.ts';
+import { isUnmanaged } from '../one-writer.ts';
 
 /** Longer than a backup or an upgrade takes. */
 const FORGOTTEN_MS: Ms = 6 * 3_600_000;
@@ -33,6 +34,13 @@ const haveErrors = ({ ownReports = [] }: Facts, { is }: MemberState, members: re
   (is === 'passing' || is === 'fault') &&
   ownReports.every(({ node, lastError }) => lastError !== null || !members.includes(node));
 
+/** Whether members refuse writes beside another that takes them, so that the usual remedy would make a second writer. */
+const isSpareWriter = ({ cluster }: Facts, { stops }: MemberState, members: readonly NodeId[]): boolean =>
+  stops === 'writes' &&
+  isUnmanaged(cluster) &&
+  cluster.leader?.node != null &&
+  !members.includes(cluster.leader.node);
+
 /** One finding for each state that matches. Those that stop work come first, then those with a remedy. */
 const statesWhere = (facts: Facts, matches: (seen: StateSeen) => boolean): Evidence[] => {
   const found = facts.ownReports?.flatMap(({ states }) => states.filter(matches)) ?? [];
@@ -43,11 +51,10 @@ const statesWhere = (facts: Facts, matches: (seen: StateSeen) => boolean): Evide
     .map((state) => {
       const subjects = membersWhere(facts, (seen) => seen.state === state);
       const isBestCause = haveErrors(facts, state, subjects);
-      const {
-        meaning = generalMeaning(state),
-        remedy = isBestCause ? 'next.own-error' : undefined,
-        remedyStops,
-      } = state;
+      const { meaning = generalMeaning(state), remedyStops } = state;
+      const remedy = isSpareWriter(facts, state, subjects)
+        ? 'next.keep-read-only'
+        : (state.remedy ?? (isBestCause ? 'next.own-error' : undefined));
       return {
         isBestCause,
         // A switch of the whole cluster is no member's fault, and the maintenance of any member explains it.

@@ -7,7 +7,7 @@ import { leadershipOf } from './claims.ts';
 import type { Claim, Leadership, LeadershipInput } from './claims.ts';
 import type { LeadershipEvidence } from './followers.ts';
 
-const takesWrites = ({ states = [] }: Statement): boolean =>
+export const takesWrites = ({ states = [] }: Pick<Statement, 'states'>): boolean =>
   states.every(({ state }) => state?.stops !== 'writes');
 
 /** Of several primaries, the one that most clients are likely to use. */
@@ -64,6 +64,7 @@ export const followPrimary = (
   return statements.map((each) => ({
     ...each,
     ...sourceOf(each, statements),
+    namedLeader: each.leader,
     term: each.term ?? first.term,
     leader: current.includes(each) && takesWrites(each) ? each.node : first.node,
   }));

@@ -1,4 +1,7 @@
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { Statement } from '#lib/consensus/readings/statement.ts';
+import type { ClusterState } from '#lib/events/projection.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
 import type { Checked } from '../clients/check-log.ts';
@@ -64,4 +67,20 @@ export const concurrentWriters = (
   return spans
     .filter((one) => spans.some((other) => other !== one && one.from <= other.to && other.from <= one.to))
     .map(({ node }) => node);
+};
+
+/** Adds to each of several leaders where the writes begin that the others lack. */
+export const withOwnWrites = (
+  cluster: ClusterState,
+  { writesBeside }: Adapter,
+  known: (node: NodeId) => Fields,
+): ClusterState => {
+  const leaders = cluster.members.filter(({ role }) => role === 'leader');
+  if (writesBeside === undefined || leaders.length < 2) return cluster;
+  const members = cluster.members.map((member) => {
+    const others = leaders.flatMap((each) => (each === member ? [] : known(each.node)));
+    const ownWrites = leaders.includes(member) ? writesBeside(known(member.node), others) : null;
+    return ownWrites === null ? member : { ...member, ownWrites };
+  });
+  return { ...cluster, members };
 };

@@ -44,6 +44,12 @@ const SPLIT_MS: Ms = 2000;
 /** A part that can't be read for a moment, as after our restart, hasn't stopped. */
 const REJOINED_MS: Ms = 7000;
 
+/** Without sentinels, nothing decides between several masters, and each takes writes. */
+const unappointed = ({ quorum }: ClusterState, fresh: readonly Statement[]): NodeId[] =>
+  quorum?.voters === 0 && QUORUM[quorum.rule].hasSentinels
+    ? fresh.flatMap(({ node, role }) => (role === 'leader' ? node : []))
+    : [];
+
 /** @param restored the status before this monitor restarted */
 export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null): Identity => {
   const { rule } = POLICIES[adapter.leadership];
@@ -98,7 +104,7 @@ export const createIdentity = (adapter: Adapter, restored: ClusterStatus | null)
         ...(isSelfDeclared ? otherPrimaries(leader, fresh) : []),
       ].filter((rival) => wereMissing.includes(rival) || members.some(({ node }) => node === rival));
       // A client check can't tell that two addresses lead to one server.
-      const checked = isSelfDeclared ? [] : writable;
+      const checked = isSelfDeclared ? [] : [...writable, ...unappointed(status, fresh)];
       followSplit(leader === null || rivals.length === 0 ? checked : [leader, ...rivals], now);
       if (splitLeaders !== undefined && !wasSplit)
         emit(

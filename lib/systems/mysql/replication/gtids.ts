@@ -6,6 +6,8 @@ export interface Committed {
   readonly origins: readonly string[] | null;
   /** Those entries for what this server has written itself. */
   readonly own: readonly string[];
+  /** Those entries that are known, even if some are missing. `0-*` is any server of that domain. Null: it keeps no GTIDs. */
+  readonly history: readonly string[] | null;
 }
 
 /** @param executed `gtid_executed`, as in `UUID:1-5:7:TAG:1-2,UUID:1`. Null: GTIDs are off */
@@ -26,8 +28,13 @@ export const committedInMysql = (executed: string | null, uuid: string): Committ
   }
   const origins = [...last].map((entry) => entry.join(' '));
   return executed === null
-    ? { position: null, origins: null, own: [] }
-    : { position: count, origins, own: origins.filter((entry) => entry.startsWith(uuid.toLowerCase())) };
+    ? { position: null, origins: null, own: [], history: null }
+    : {
+        position: count,
+        origins,
+        history: origins,
+        own: origins.filter((entry) => entry.startsWith(uuid.toLowerCase())),
+      };
 };
 
 export interface MariadbGtids {
@@ -36,6 +43,7 @@ export interface MariadbGtids {
   readonly replicated: string;
   readonly domain: string;
   readonly serverId: string;
+  readonly hasLog: boolean;
   readonly logsReplicated: boolean;
 }
 
@@ -52,6 +60,7 @@ export const committedInMariadb = ({
   replicated,
   domain,
   serverId,
+  hasLog,
   logsReplicated,
 }: MariadbGtids): Committed => {
   const all = gtidsIn(`${logged},${replicated}`);
@@ -61,6 +70,12 @@ export const committedInMariadb = ({
     position: numbers.length === 0 ? null : Math.max(...numbers),
     origins: logged !== '' && (logsReplicated || replicated === '') ? all.map(entryOf) : null,
     own: gtidsIn(logged).flatMap((gtid) => (gtid.server === serverId ? entryOf(gtid) : [])),
+    // Of what it has replicated without logging it, only the last GTID of each domain is left.
+    history: hasLog
+      ? [...all, ...gtidsIn(logsReplicated ? '' : replicated).map((gtid) => ({ ...gtid, server: '*' }))].map(
+          entryOf,
+        )
+      : null,
   };
 };
 
@@ -71,4 +86,20 @@ export const errantOf = (own: readonly string[], origins: readonly string[]): st
     const [origin, last] = entry.split(' ');
     return !had.some(([name, number]) => name === origin && Number(number) >= Number(last));
   });
+};
+
+const entriesIn = (history: readonly string[]): { origin: string; last: number }[] =>
+  history.map((entry) => entry.split(' ')).map(([origin = '', last]) => ({ origin, last: Number(last) }));
+
+/** The GTIDs in one `history` that another lacks, such as `0-1-101…`, or `0-2-…` for all of one server. */
+export const gtidsBeyond = (own: readonly string[], other: readonly string[]): string[] => {
+  const had = entriesIn(other);
+  const beyond = entriesIn(own).flatMap(({ origin, last }) => {
+    const isOfMariadb = /^\d+-\d+$/.test(origin);
+    const names = [origin, origin.replace(/-\d+$/, '-*')];
+    const shared = Math.max(0, ...had.flatMap((each) => (names.includes(each.origin) ? each.last : [])));
+    if (origin.endsWith('*') || last <= shared) return [];
+    return `${origin}${isOfMariadb ? '-' : ':'}${shared === 0 ? '' : shared + 1}…`;
+  });
+  return [...new Set(beyond)];
 };

@@ -10,12 +10,12 @@ import { channelRules } from '../channels.ts';
 import { mysqlEndpoint } from '../endpoint.ts';
 import { loginWith } from '../login.ts';
 import { usageRules } from '../usage.ts';
-import { STATES, statesBeside } from './states.ts';
+import { STATES, statesBeside, writesBeside } from './states.ts';
 
 const BEHIND_SECONDS = 10;
 
 /** A server's own status: see `status.ts`. */
-const status: Rules<'isWritable' | 'own' | 'origins' | 'clients' | WaitingField> = {
+const status: Rules<'isWritable' | 'own' | 'origins' | 'hasHistory' | 'clients' | WaitingField> = {
   denial: { json: 'denial' },
   memberId: { json: 'id' },
   nativeRole: { json: 'role' },
@@ -37,8 +37,10 @@ const status: Rules<'isWritable' | 'own' | 'origins' | 'clients' | WaitingField>
 
   commitIndex: { json: '[?role=source].position' },
   appliedIndex: { json: 'position' },
+  hasHistory: { json: 'hasHistory' },
   own: { strings: 'own[*]' },
   origins: { strings: 'origins[*]' },
+  history: [{ strings: 'history[*]' }, { derive: ({ hasHistory }) => (hasHistory === true ? [] : null) }],
   positions: { derive: ({ origins }) => (isStrings(origins) && origins.length > 0 ? origins : null) },
   quorate_mysql_replica_lag_seconds: { json: 'lagSeconds' },
   obstacle: {
@@ -92,6 +94,7 @@ export const mysql: System = {
   leadership: 'primary',
   listsNeighbors: true,
   statesBeside,
+  writesBeside,
   forgets: true,
   electionTimeoutMs: 5000,
   // A replica notices a silent source after `replica_net_timeout`: 60 s by default.

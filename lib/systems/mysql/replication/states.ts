@@ -4,8 +4,9 @@ import { isStrings } from '#lib/consensus/readings/statement.ts';
 import { STALE, WORKING } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
+import { listed } from '#lib/model/strings/listed.ts';
 
-import { errantOf } from './gtids.ts';
+import { errantOf, gtidsBeyond } from './gtids.ts';
 
 const STOPPED: ListedState = {
   is: 'deliberate',
@@ -93,4 +94,11 @@ export const statesBeside: NonNullable<Adapter['statesBeside']> = ({ own, isWrit
     })),
     ...(isWritable === true ? [{ words: 'read_only: OFF', state: WRITABLE }] : []),
   ];
+};
+
+/** What any of the others lacks counts. */
+export const writesBeside: NonNullable<Adapter['writesBeside']> = ({ history }, others) => {
+  const histories = others.map((each) => each.history);
+  if (!isStrings(history) || !histories.every(isStrings)) return null;
+  return listed([...new Set(histories.flatMap((other) => gtidsBeyond(history, other)))]);
 };

@@ -12,7 +12,7 @@ export const SERVER_QUERIES = {
   mariadb: 'SELECT @@read_only AS read_only, @@gtid_binlog_state AS logged, @@gtid_slave_pos AS replicated',
 } as const;
 export const SETTINGS_QUERY = `SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync%' OR Variable_name IN
-  ('server_id', 'hostname', 'port', 'gtid_domain_id', 'log_slave_updates', 'wsrep_on', 'group_replication_group_name')`;
+  ('server_id', 'hostname', 'port', 'gtid_domain_id', 'log_bin', 'log_slave_updates', 'wsrep_on', 'group_replication_group_name')`;
 export const SEMI_SYNC_QUERY = "SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync%'";
 /** Without the privilege PROCESS, it has no rows. `SHOW REPLICAS` would need one that also allows reading all changes. */
 export const REPLICAS_QUERY =
@@ -59,6 +59,7 @@ const committedOf = ({ server, settings }: Readings): Committed =>
         replicated: server.replicated ?? '',
         domain: settings.gtid_domain_id ?? '',
         serverId: settings.server_id ?? '',
+        hasLog: isOn(settings.log_bin),
         logsReplicated: isOn(settings.log_replica_updates),
       })
     : committedInMysql(server.mode === 'ON' ? (server.executed ?? '') : null, server.uuid);
@@ -121,7 +122,7 @@ export const statusOf = (readings: Readings): object => {
   const isReplica = channels.length > 0;
   const isWritable = !isOn(server.read_only);
   const [io, sql] = [threadsOf(channels, 'io'), threadsOf(channels, 'sql')];
-  const { position, origins, own } = committedOf(readings);
+  const { position, origins, own, history } = committedOf(readings);
   // Otherwise, it may lack old GTIDs of its source, or have some of other sources.
   const isComparable =
     channels.length === 1 &&
@@ -143,6 +144,8 @@ export const statusOf = (readings: Readings): object => {
     position: !isReplica || isComparable ? position : null,
     origins: isReplica ? null : origins,
     own: isReplica ? own : null,
+    hasHistory: history !== null,
+    history,
     semiSync: isReplica ? null : semiSyncOf(readings),
     confirmsWrites: isOn(semiSync.rpl_semi_sync_replica_status),
     channels: channelsOf(readings.channels),

@@ -56,10 +56,14 @@ const notifyInFile = (file: string, reading: Reading): NotifyConfig | null => {
   const places: Places = (at, message) => inFile(at.slice(1), message);
   const report = (at: Path, message: string): void => void problems.push(places(at, message));
   const access = reading.access.within(file, report);
-  return notifyConfig(keys, {
-    ...notifyReading({ ...reading, places, access }),
-    invalid: (issue) => problems.push(...issueProblems({ ...issue, path: issue.path.slice(1) }, inFile)),
-  });
+  return notifyConfig(
+    keys,
+    {
+      ...notifyReading({ ...reading, places, access }),
+      invalid: (issue) => problems.push(...issueProblems({ ...issue, path: issue.path.slice(1) }, inFile)),
+    },
+    true,
+  );
 };
 
 /**

@@ -1,5 +1,6 @@
 import type { Ms } from '#lib/model/time.ts';
 
+import { receiverTypeOf } from '../receivers/registry.ts';
 import type { InhibitRule } from '../notify/inhibit.ts';
 import { MatcherError, parseMatchers } from '../notify/matcher.ts';
 import type { LabelMatcher } from '../notify/matcher.ts';
@@ -19,6 +20,8 @@ const GROUP_WAIT_MS = 30_000;
 const GROUP_INTERVAL_MS = 300_000;
 const REPEAT_INTERVAL_MS = 14_400_000;
 const ALL_LABELS = '...';
+/** For alerts without an incident. */
+const PAGER_GROUP_BY = ['alertname', 'cluster'];
 
 const fileReceiverId = (name: string): string => `file:${name}`;
 
@@ -132,6 +135,26 @@ const routeOf = (keys: RouteKeys, inherited: Inherited, known: Known, path: Path
   };
 };
 
+/**
+ * Without `group_by`, all alerts of a route are one group. At an on-call service that is one page, and whoever has
+ * acknowledged it hears of no other outage. So the routes to those group by incident, unless they say otherwise.
+ */
+const withPagerGroups = (route: Route, keys: RouteKeys, receivers: readonly Receiver[]): Route => {
+  if (keys.group_by !== undefined) return route;
+  const isPaging = receivers.some(
+    ({ id, integrations }) =>
+      id === route.receiver && integrations.some(({ kind }) => receiverTypeOf(kind).isPager),
+  );
+  return {
+    ...route,
+    ...(isPaging && route.byIncident !== false && { byIncident: true, groupBy: PAGER_GROUP_BY }),
+    routes: route.routes.map((child, index) => {
+      const own = keys.routes?.[index];
+      return own === undefined ? child : withPagerGroups(child, own, receivers);
+    }),
+  };
+};
+
 const rotationOf = (keys: RotationKeys, { receivers }: Known, path: Path, report: Report): Rotation => {
   const { location, overrides, ...others } = keys;
   keys.receivers.forEach((name, i) => {
@@ -191,8 +214,11 @@ const checkRoutes = (
   keys.routes?.forEach((child, index) => checkRoutes(child, receivers, [...path, 'routes', index], reading));
 };
 
-/** Converts the `notify` block to a routing tree and receivers (Alertmanager documentation, "Configuration"). */
-export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading): NotifyConfig => {
+/**
+ * Converts the `notify` block to a routing tree and receivers (Alertmanager documentation, "Configuration").
+ * @param isImported it is an `alertmanager.yml`, which keeps Alertmanager's defaults
+ */
+export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading, isImported = false): NotifyConfig => {
   const { route } = keys;
   const { problem, warn } = reading;
   const names = new Set<string>();
@@ -231,21 +257,22 @@ export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading): NotifyCo
     ...integrationsOf(receiver, ['notify', 'receivers', index], defaults, reading),
   }));
   checkRoutes(route, receivers, root, reading);
+  const tree = routeOf(
+    route,
+    {
+      receiver: '',
+      groupBy: [],
+      groupWaitMs: GROUP_WAIT_MS,
+      groupIntervalMs: GROUP_INTERVAL_MS,
+      repeatIntervalMs: REPEAT_INTERVAL_MS,
+    },
+    known,
+    root,
+    problem,
+  );
   return {
     resolveTimeoutMs: keys.global.resolve_timeout ?? RESOLVE_TIMEOUT_MS,
-    route: routeOf(
-      route,
-      {
-        receiver: '',
-        groupBy: [],
-        groupWaitMs: GROUP_WAIT_MS,
-        groupIntervalMs: GROUP_INTERVAL_MS,
-        repeatIntervalMs: REPEAT_INTERVAL_MS,
-      },
-      known,
-      root,
-      problem,
-    ),
+    route: isImported ? tree : withPagerGroups(tree, route, receivers),
     rotations: keys.rotations.map((rotation, index) =>
       rotationOf(rotation, known, ['notify', 'rotations', index], problem),
     ),

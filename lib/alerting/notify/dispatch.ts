@@ -34,8 +34,10 @@ import {
   newEntry,
   notificationKey,
   reportedIn,
+  withoutPages,
 } from './notification-log.ts';
 import type { NotificationLogEntry, Receipt } from './notification-log.ts';
+import { pagesFor, pagingOf } from './pages.ts';
 import type { Receiver, Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 
@@ -224,6 +226,9 @@ export const createDispatcher = (
     const audible = audibleIn(group, checks, now);
     const message =
       integration === undefined ? null : owed(group, audible, integration.sendResolved, checks, now);
+    const pages = message === null ? [] : pagesFor(group, message, checks, now);
+    if (pages.length > 0) group.memory = { ...group.memory, pages };
+    const { closes } = pagingOf(pages);
     const notifications =
       message === null
         ? []
@@ -236,7 +241,10 @@ export const createDispatcher = (
       ...group.memory,
       ...(message === null && endsSilently(group.memory, audible) ? { lastDelivery } : {}),
       nextFlushAt: nextFlushOf(group, checks, now),
-      inFlight: [...group.memory.inFlight, ...notifications.map(({ key }) => ({ key, lastDelivery }))],
+      inFlight: [
+        ...group.memory.inFlight,
+        ...notifications.map(({ key }) => ({ key, lastDelivery, ...(closes.length > 0 && { closes }) })),
+      ],
     };
     const isQuiet = group.memory.inFlight.length === 0;
     const heard = reportedIn([group.memory]);
@@ -258,7 +266,7 @@ export const createDispatcher = (
     const inFlight = group.memory.inFlight.filter((each) => each !== message);
     const last = group.memory.lastDelivery;
     const lastDelivery = isTaken ? accepted(message.lastDelivery, last, receipt) : last;
-    group.memory = { ...group.memory, inFlight, lastDelivery };
+    group.memory = withoutPages({ ...group.memory, inFlight, lastDelivery }, isTaken ? message.closes : []);
     for (const id of message.lastDelivery.resolved)
       checks.resolutions?.settle(id, groupId, key, isTaken ? null : group.memory.nextFlushAt);
     const resolved = new Set(isTaken ? message.lastDelivery.resolved : []);

@@ -2,7 +2,7 @@ import { possibleRoutes } from './addressing.ts';
 import type { Group } from './alert-group.ts';
 import { reportedIn } from './notification-log.ts';
 import type { NotificationLogEntry } from './notification-log.ts';
-import { groupKeyOf, groupLabelsOf } from './route.ts';
+import { groupKeyOf } from './route.ts';
 import type { Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 
@@ -16,7 +16,7 @@ const mentionedIn = (entry: NotificationLogEntry): ReadonlySet<string> =>
 
 /**
  * Returns a function that finds the stored groups that reported an alert as firing or are reporting its end, besides
- * those that it is in now. It leaves out those whose route or integration is gone, or whose route groups in another way now.
+ * those that it is in now. It leaves out those whose route or integration is gone.
  */
 export const createFormerGroups = (
   routes: readonly Route[],
@@ -27,15 +27,12 @@ export const createFormerGroups = (
     .filter(({ webhook, keptUntil }) => webhook >= 0 && keptUntil === undefined)
     .flatMap((entry) => Array.from(mentionedIn(entry), (alertId) => ({ alertId, entry })));
   const byAlert = Map.groupBy(reports, ({ alertId }) => alertId);
-  return ({ id, labels }, current) =>
+  return ({ id }, current) =>
     (byAlert.get(id) ?? []).flatMap(({ entry }) => {
       if (current.some(({ memory }) => memory.id === entry.id)) return [];
       const found = byReceiver
         .get(entry.receiver)
-        ?.find(
-          ({ route, key }) =>
-            groupKeyOf(key, groupLabelsOf(route, labels, entry.labels.incident)) === entry.key,
-        );
+        ?.find(({ key }) => groupKeyOf(key, entry.labels) === entry.key);
       return found === undefined ? [] : [{ entry, route: found.route }];
     });
 };

@@ -60,8 +60,9 @@ const dueAtOf = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms):
     // Many subjects that get worse one after another share messages.
     if (lesserSubjects.has(subjectOf(alert)))
       return Math.max(last.at + route.groupWaitMs, alert.startsAt + (route.escalateAfterMs ?? 0));
-    if (alert.isBuiltin !== true || (route.byIncident !== true && !criticalKinds.has(kindOf(alert))))
-      return afterWait;
+    // Further nodes of an incident share messages, but the outage of another cluster is news.
+    const isApart = route.byIncident !== true || alert.labels.node === undefined;
+    if (alert.isBuiltin !== true || (isApart && !criticalKinds.has(kindOf(alert)))) return afterWait;
   }
   const isFirst = last === null && isConditional(route, checks, at);
   return isFirst || (route.byIncident === true && isNewIn(group, alert)) ? afterWait : Infinity;

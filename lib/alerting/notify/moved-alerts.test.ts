@@ -181,18 +181,15 @@ test('the former group reports the end of an alert that the new one had no time 
   assert.deepEqual(newsAfterCalm(world), ['ops: a!']);
 });
 
-test('after a reload, a route that no longer gets an alert reports its end, unless it groups in another way', () => {
-  for (const [groupBy, ends] of [
-    [['alertname'], ['lead: a!', 'ops: a!']],
-    [['id'], ['lead: a!']],
-  ] as const) {
+test('after a reload, a route that no longer gets an alert reports its end, even if it groups in another way', () => {
+  for (const groupBy of [['alertname'], ['id']]) {
     const world = start();
     world.fire('a');
     newsAfterCalm(world);
     world.restart({ ...OPS, groupBy, routes: [{ ...OPS, receiver: 'lead' }] });
     assert.deepEqual(newsAfterCalm(world), ['lead: a']);
     world.resolve('a');
-    assert.deepEqual(newsAfterCalm(world), ends);
+    assert.deepEqual(newsAfterCalm(world), ['lead: a!', 'ops: a!']);
   }
 });
 

@@ -36,10 +36,21 @@ export interface Receipt {
   readonly post?: Post | undefined;
 }
 
+/** A further page that a group has opened at an on-call service, because things got worse (`pages.ts`). */
+export interface Page {
+  readonly key: string;
+  /** What it was opened for. */
+  readonly troubles: readonly string[];
+  /** Whether messages close it. It is kept until one of them is accepted. */
+  readonly isOver: boolean;
+}
+
 /** A message that the integration hasn't accepted yet and that wasn't given up. */
 interface InFlight {
   readonly key: string;
   readonly lastDelivery: Delivery;
+  /** The keys of the further pages that it closes. */
+  readonly closes?: readonly string[];
 }
 
 /** The state of an alert group for one integration of a receiver. It is stored, so that it survives restarts. */
@@ -52,6 +63,8 @@ export interface NotificationLogEntry {
   readonly integration?: string | undefined;
   /** Pagers match a resolution with its trigger by this. It is stored, because Quorate's URL may change between them. */
   readonly dedupKey?: string;
+  /** Oldest first; absent: the group has never had any. */
+  readonly pages?: readonly Page[];
   readonly key: string;
   readonly labels: Labels;
   readonly nextFlushAt: Ms;
@@ -98,6 +111,7 @@ export const newEntry = (
   webhook,
   integration,
   dedupKey: kept?.dedupKey ?? dedupKeyOf(externalUrl, key),
+  ...(kept?.pages && { pages: kept.pages }),
   key,
   labels,
   nextFlushAt,
@@ -166,6 +180,15 @@ export const endsSilently = (
 
 /** When the last message that rang was due. Updates don't count, or a busy incident would never be repeated. */
 export const rangAt = ({ at, post }: Delivery): Ms => post?.at ?? at;
+
+/** A log entry without the pages that an accepted message has closed. */
+export const withoutPages = (
+  entry: NotificationLogEntry,
+  closed: readonly string[] = [],
+): NotificationLogEntry =>
+  closed.length === 0
+    ? entry
+    : { ...entry, pages: (entry.pages ?? []).filter(({ key }) => !closed.includes(key)) };
 
 /** The log of a message that the integration accepted. */
 export const accepted = (delivery: Delivery, before: Delivery | null, receipt?: Receipt): Delivery => {

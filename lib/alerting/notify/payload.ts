@@ -5,6 +5,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import type { Notification } from './alert-group.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 import { alertmanagerFingerprint, sortedNames } from './fingerprint.ts';
+import { severityRank } from './message-severity.ts';
 
 /**
  * The payload of Alertmanager's webhook, version 4 (Alertmanager documentation, "Configuration",
@@ -92,18 +93,24 @@ const fitting = (alerts: readonly RoutedAlert[], maxAlerts: number): readonly Ro
     : firing.slice(0, maxAlerts);
 };
 
+const worstFirst = (a: RoutedAlert, b: RoutedAlert): number =>
+  Number(b.endsAt === null) - Number(a.endsAt === null) || severityRank(b) - severityRank(a);
+
 /**
  * Builds the payload that Alertmanager would send: alerts sorted by job, instance and labels, the labels and
  * annotations that all of them share, and the number of alerts that were left out.
+ * @param isWorstKept whether the least severe alerts are left out, so that the message keeps the severity of its group
  */
 export const webhookPayload = (
   notification: Notification,
   receiver: string,
   externalUrl: string,
   maxAlerts: number,
+  isWorstKept = false,
 ): WebhookPayload => {
   const sorted = notification.alerts.toSorted(compareAlerts);
-  const alerts = fitting(sorted, maxAlerts);
+  const isCut = isWorstKept && maxAlerts > 0 && sorted.length > maxAlerts;
+  const alerts = fitting(isCut ? sorted.toSorted(worstFirst) : sorted, maxAlerts);
   return {
     receiver,
     status: alerts.some((alert) => alert.endsAt === null) ? 'firing' : 'resolved',

@@ -2,6 +2,7 @@ import { SEVERITIES } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { severityOf } from '../rules/severity-label.ts';
+import { messageSeverity } from './message-severity.ts';
 import type { WebhookPayload } from './payload.ts';
 
 /** A service accepts this many messages within this time. */
@@ -17,12 +18,8 @@ const SHARE_BELOW_CRITICAL = 0.75;
 const CRITICAL = SEVERITIES.indexOf('critical');
 
 /** The severity of a message's worst firing alert, as an index in `SEVERITIES`. Resolutions count as `info`. */
-export const urgencyOf = ({ alerts }: WebhookPayload): number =>
-  alerts.reduce(
-    (worst, { status, labels }) =>
-      status === 'firing' ? Math.max(worst, SEVERITIES.indexOf(severityOf(labels))) : worst,
-    0,
-  );
+export const urgencyOf = (message: WebhookPayload): number =>
+  message.status === 'firing' ? SEVERITIES.indexOf(severityOf({ severity: messageSeverity(message) })) : 0;
 
 /** Decides when one integration may get another message. No message waits for less urgent ones. Times are monotonic. */
 export class Throttle {

@@ -1,13 +1,14 @@
 import { z } from 'zod';
 
+import { messageSeverity } from '../notify/message-severity.ts';
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line, withPath } from './receiver-type.ts';
 import { alertLines, alertsLink, titleOf } from './text.ts';
 
 const MAX_TEXT = 4000;
-/** From 8 on, phones make a sound. */
-const HIGH = 8;
 const DEFAULT = 4;
+/** From 8 on, a notification interrupts what the phone shows. */
+const PRIORITIES = { critical: 8, error: 8, warning: DEFAULT, info: DEFAULT };
 
 /** Push notifications by Gotify (Gotify documentation, "Push messages" and "Message extras"). */
 export const gotify = defineReceiverType({
@@ -33,7 +34,7 @@ export const gotify = defineReceiverType({
         title: titleOf(message),
         // Two spaces at the end of a line break it.
         message: alertLines(message, MAX_TEXT, MARKDOWN).join('  \n'),
-        priority: message.status === 'firing' ? HIGH : DEFAULT,
+        priority: message.status === 'firing' ? PRIORITIES[messageSeverity(message)] : DEFAULT,
         extras: {
           'client::display': { contentType: 'text/markdown' },
           'client::notification': { click: url === undefined ? undefined : { url } },

@@ -14,7 +14,7 @@ test('publishes to the topic, with the token in the URL as password', async (t) 
     topic: 'my-alerts',
     title: '[FIRING:2] NodeDown, DiskFull',
     message: 'kv-1 is down <1 min & counting\nDisk *full* on [kv-2]',
-    priority: 4,
+    priority: 5,
     tags: ['rotating_light'],
     click: 'https://monitor.example/alerts',
   });

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { messageSeverity } from '../notify/message-severity.ts';
 import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
 import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts';
@@ -8,8 +9,8 @@ import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts
 const MAX_TEXT = 1300;
 const MAX_TITLE = 250;
 
-const HIGH = 4;
 const DEFAULT = 3;
+const PRIORITIES = { critical: 5, error: 4, warning: DEFAULT, info: DEFAULT };
 
 /** A notification replaces the one whose id is its sequence id. Servers before 2.16 ignore that and show both. */
 const UPDATES: Updates = {
@@ -50,7 +51,7 @@ export const ntfy = defineReceiverType({
         topic,
         title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
         message: shorten(write(settings.message) ?? plainLines(message, MAX_TEXT).join('\n'), MAX_TEXT),
-        priority: isFiring ? HIGH : DEFAULT,
+        priority: isFiring ? PRIORITIES[messageSeverity(message)] : DEFAULT,
         tags: [isFiring ? 'rotating_light' : 'white_check_mark'],
         click: alertsLink(message),
         actions:

@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { flag } from '#lib/model/yaml/scalar.ts';
 
+import { messageSeverity } from '../notify/message-severity.ts';
 import { PLAIN } from './markup.ts';
 import {
   defineReceiverType,
@@ -19,7 +20,7 @@ import type { Writer } from './writer.ts';
 const MAX_MESSAGE = 130;
 const MAX_DESCRIPTION = 15_000;
 
-const PRIORITIES: Readonly<Record<string, string>> = { critical: 'P1', warning: 'P3', info: 'P5' };
+const PRIORITIES = { critical: 'P1', error: undefined, warning: 'P3', info: 'P5' };
 
 const commaSeparated = (text = ''): string[] =>
   text
@@ -39,10 +40,11 @@ const respondersOf = (settings: z.infer<typeof responder>, write: Writer): objec
   return (id ?? name ?? username) === undefined ? [] : [{ id, name, username, type: type?.toLowerCase() }];
 };
 
-/** Alerts of Opsgenie and Jira Service Management. A group of alerts is one alert there. */
+/** Alerts of Opsgenie and Jira Service Management. */
 export const opsgenie = defineReceiverType({
   kind: 'opsgenie',
   name: 'Opsgenie',
+  isPager: true,
   settings: z.object({
     api_key: lineTemplate.min(1),
     api_url: httpUrl.default('https://api.opsgenie.com/'),
@@ -111,7 +113,7 @@ export const opsgenie = defineReceiverType({
         entity: write(settings.entity),
         tags: commaSeparated(write(settings.tags)),
         actions: unlessEmpty(commaSeparated(write(settings.actions))),
-        priority: write(settings.priority)?.trim() || PRIORITIES[message.commonLabels.severity ?? ''],
+        priority: write(settings.priority)?.trim() || PRIORITIES[messageSeverity(message)],
         responders: settings.responders.flatMap((each) => respondersOf(each, write)),
         details: {
           ...message.commonLabels,

@@ -39,7 +39,11 @@ test('triggers an alert, and resolves the same one when the group has resolved',
 test('sends only severities that PagerDuty knows', async (t) => {
   const vendor = await startVendor(t);
   const severityOf = async (severity: string, label: string): Promise<string | undefined> => {
-    const message = { ...resolved, commonLabels: { severity: label } };
+    const message = {
+      ...resolved,
+      alerts: resolved.alerts.map((alert) => ({ ...alert, labels: { severity: label } })),
+      commonLabels: { severity: label },
+    };
     const { body } = await vendor.send(
       'pagerduty',
       { routing_key: 'R0', url: vendor.url, severity },
@@ -49,5 +53,5 @@ test('sends only severities that PagerDuty knows', async (t) => {
   };
   assert.equal(await severityOf('{{ .CommonLabels.severity }}', 'warning'), 'warning');
   assert.equal(await severityOf('info', 'critical'), 'info');
-  assert.equal(await severityOf('{{ .CommonLabels.severity }}', 'page'), 'error');
+  assert.equal(await severityOf('{{ .CommonLabels.severity }}', 'high'), 'error');
 });

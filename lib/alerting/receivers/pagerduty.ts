@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { messageSeverity } from '../notify/message-severity.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
@@ -38,10 +39,11 @@ const standardLinks = ({ acknowledgeURL, commonAnnotations }: WebhookPayload): o
     { href: commonAnnotations.runbook_url, text: 'Runbook' },
   ].filter(({ href = '' }) => /^https?:\/\//.test(href));
 
-/** A service of PagerDuty. A group of alerts is one alert there (PagerDuty documentation, "Events API v2"). */
+/** A service of PagerDuty (PagerDuty documentation, "Events API v2"). */
 export const pagerDuty = defineReceiverType({
   kind: 'pagerduty',
   name: 'PagerDuty',
+  isPager: true,
   settings: z.object({
     routing_key: lineTemplate.min(1),
     /** Set if the key is one for version 1 of the API. */
@@ -107,9 +109,7 @@ export const pagerDuty = defineReceiverType({
           ...client,
         },
       };
-    const severity = [write(settings.severity)?.trim(), message.commonLabels.severity].find((each) =>
-      SEVERITIES.includes(each),
-    );
+    const severity = write(settings.severity)?.trim();
     return {
       url: settings.url,
       body: {
@@ -125,7 +125,7 @@ export const pagerDuty = defineReceiverType({
         payload: {
           summary,
           source: write(settings.source) || message.externalURL || 'Quorate',
-          severity: severity ?? 'error',
+          severity: SEVERITIES.includes(severity) ? severity : messageSeverity(message),
           class: write(settings.class),
           component: write(settings.component),
           group: write(settings.group),

@@ -4,6 +4,7 @@ import { parseGoDuration } from '#lib/alerting/rules/template/time-parse.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
+import { messageSeverity } from '../notify/message-severity.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template } from './receiver-type.ts';
 import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts';
 
@@ -11,12 +12,13 @@ const MAX_TITLE = 250;
 const MAX_MESSAGE = 1024;
 const EMERGENCY = 2;
 const NORMAL = 0;
+const PRIORITIES = { critical: EMERGENCY, error: EMERGENCY, warning: NORMAL, info: NORMAL };
 
 const msOf = (text: string): number | null => parseGoDuration(text) ?? parseDuration(text);
 const duration = z.string().refine((text) => msOf(text) !== null, 'isn’t a duration. Example: 90s');
 const seconds = (text: string): number => Math.round((msOf(text) ?? 0) / 1000);
 
-/** Push notifications on phones. While alerts fire, they repeat until somebody confirms them (Pushover, "Message API"). */
+/** Push notifications on phones. Those of critical alerts repeat until somebody confirms them (Pushover, "Message API"). */
 export const pushover = defineReceiverType({
   kind: 'pushover',
   name: 'Pushover',
@@ -65,7 +67,8 @@ export const pushover = defineReceiverType({
     essential: ['user_key', 'token'],
   },
   request: (settings, message, write) => {
-    const given = Number(write(settings.priority) ?? (message.status === 'firing' ? EMERGENCY : NORMAL));
+    const usual = message.status === 'firing' ? PRIORITIES[messageSeverity(message)] : NORMAL;
+    const given = Number(write(settings.priority) ?? usual);
     const priority = Number.isInteger(given) ? given : NORMAL;
     // Pushover refuses an empty message.
     const text =

@@ -160,12 +160,14 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
   /** In the order of the form. */
   readonly fields: readonly SettingField[];
   readonly config: ConfigEntries<Key>;
+  /** It is an on-call service, which keeps one page for each `dedupKey` and notifies only when that opens. */
+  readonly isPager?: true;
   /** What the service documents for one address. Without them, only its status 429 slows messages down. */
   readonly rateLimits?: readonly RateLimit[];
   /**
    * Renders a notification.
    * @param at when it is sent, for templates that say how long ago something was
-   * @param dedupKey the same for all messages of a group; absent: it is derived from the message
+   * @param dedupKey the same for all messages of a group, or of one of its pages; absent: it is derived from the message
    * @throws ZodError if the settings are invalid
    * @throws SettingError if they give no destination for this message
    */

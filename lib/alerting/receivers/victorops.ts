@@ -16,10 +16,11 @@ const RESERVED = [
   'entity_state',
 ];
 
-/** The REST endpoint of VictorOps (Splunk On-Call). A group of alerts is one incident there. */
+/** The REST endpoint of VictorOps (Splunk On-Call). */
 export const victorOps = defineReceiverType({
   kind: 'victorops',
   name: 'VictorOps',
+  isPager: true,
   settings: z.object({
     api_key: line.min(1),
     routing_key: lineTemplate.min(1),

@@ -36,6 +36,11 @@ const reports = Object.entries(KINDS).flatMap(([name, kind]) =>
   alertsOf(kind).map((alert) => ({ alert, name, kind })),
 );
 
+/** The names of the alerts that say that a cluster takes no writes. */
+export const OUTAGE_ALERTS: ReadonlySet<string> = new Set(
+  reports.flatMap(({ alert, kind }) => (kind.effect === 'stops-writes' ? alert.name : [])),
+);
+
 /** The built-in rules that report findings: one for each alert that any kind lists. */
 export const FINDING_RULES: readonly BuiltinRule[] = [...Map.groupBy(reports, ({ alert }) => alert)].map(
   ([alert, own]) => {

@@ -9,6 +9,9 @@ const SEVERITY_WORDS: ReadonlyMap<string, Severity> = new Map([
   ['none', 'info'],
 ]);
 
+/** The severity that an alert's `severity` label names; undefined: it is missing or unknown. */
+export const namedSeverityOf = (labels: Labels): Severity | undefined =>
+  SEVERITY_WORDS.get((labels.severity ?? '').toLowerCase());
+
 /** The severity in an alert's `severity` label. A missing or unknown one counts as a warning. */
-export const severityOf = (labels: Labels): Severity =>
-  SEVERITY_WORDS.get((labels.severity ?? '').toLowerCase()) ?? 'warning';
+export const severityOf = (labels: Labels): Severity => namedSeverityOf(labels) ?? 'warning';

@@ -2,6 +2,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { IncidentMessage } from '../incident-message.ts';
 import type { Receipt } from '../notification-log.ts';
+import type { Paging } from '../pages.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Integration } from '../route.ts';
 
@@ -15,6 +16,8 @@ export interface Delivery extends Pick<
   readonly key: string;
   /** The same for all messages of a group; absent: it is derived from the message. */
   readonly dedupKey?: string | undefined;
+  /** Absent: the group has only its first page. */
+  readonly paging?: Paging | undefined;
   /** Null or absent: the message neither updates another nor is updated. */
   readonly incident?: IncidentMessage | null;
 }

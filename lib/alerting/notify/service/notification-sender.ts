@@ -62,17 +62,16 @@ const updateOrCreate = async (
 export const createNotificationSender = (connector = createConnector(), pushKeys: PushKeys | null = null) => {
   const { exchange, close } = createHttpSender(connector, pushKeys);
   const sendMail = createMailSender(connector);
-  const attempt = async (delivery: Delivery, signal: AbortSignal): Promise<Posted> => {
+  const sendOne = async (delivery: Delivery, signal: AbortSignal): Promise<Posted> => {
     const request = receiverTypeOf(delivery.kind).request(
       delivery.settings,
       delivery.message,
       Date.now(),
-      delivery.dedupKey,
+      delivery.paging?.key ?? delivery.dedupKey,
     );
-    const either = AbortSignal.any([signal, AbortSignal.timeout(timerMs(delivery.timeoutMs))]);
-    if ('mail' in request) return sendMail(request, delivery, either);
+    if ('mail' in request) return sendMail(request, delivery, signal);
     const submit: Submit = async (change) => {
-      const post = (usual: HttpRequest) => exchange({ ...usual, ...change?.(usual) }, delivery, either);
+      const post = (usual: HttpRequest) => exchange({ ...usual, ...change?.(usual) }, delivery, signal);
       let last = await post({ ...request, ...request.withButton });
       // Telegram, for one, refuses the whole message if its button leads to `localhost`.
       if ((request.withButton ?? request.fallback) !== undefined && isContentRefused(last.posted))
@@ -84,6 +83,16 @@ export const createNotificationSender = (connector = createConnector(), pushKeys
     const { incident = null } = delivery;
     if (incident === null || request.updates === undefined) return (await submit()).posted;
     return updateOrCreate(incident, request.url, request.updates, submit);
+  };
+  /** The message comes first, so that a page which can't be closed keeps nobody from being called. */
+  const attempt = async (delivery: Delivery, signal: AbortSignal): Promise<Posted> => {
+    const either = AbortSignal.any([signal, AbortSignal.timeout(timerMs(delivery.timeoutMs))]);
+    let posted = await sendOne(delivery, either);
+    const message = { ...delivery.message, status: 'resolved' } as const;
+    for (const key of delivery.paging?.closes ?? [])
+      if (posted.error === null)
+        posted = await sendOne({ ...delivery, message, paging: { key, closes: [] } }, either);
+    return posted;
   };
   return {
     /** Never rejects: failures are reported in the result. */

@@ -2,6 +2,7 @@ import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 import { titleAnnotations } from '#lib/alerting/alert-titles.ts';
 import type { Named } from '#lib/alerting/alert-titles.ts';
+import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
 import type { Summary } from '#lib/events/projection.ts';
 import { inEnglish } from '#lib/messages/english.ts';
@@ -14,6 +15,8 @@ import type { OutboxRow } from '#lib/storage/state/state-store.ts';
 import type { Notification } from '../alert-group.ts';
 import type { InhibitRule } from '../inhibit.ts';
 import type { NotificationLogEntry } from '../notification-log.ts';
+import { pagingOf } from '../pages.ts';
+import type { Paging } from '../pages.ts';
 import { webhookPayload } from '../payload.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Rotation } from '../rotation.ts';
@@ -29,7 +32,8 @@ export interface Routing {
 }
 
 /** A message as it is stored. Those of earlier versions have only the webhook's fields. */
-export type StoredMessage = WebhookPayload & Pick<NotificationLogEntry, 'integration' | 'dedupKey'>;
+export type StoredMessage = WebhookPayload &
+  Pick<NotificationLogEntry, 'integration' | 'dedupKey'> & { readonly paging?: Paging };
 
 export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
@@ -77,6 +81,8 @@ export const outboxRow = (
   const receiver = receivers.get(group.receiver);
   const integration = receiver?.integrations[group.webhook];
   if (receiver === undefined || integration === undefined) return [];
+  const { isPager = false } = receiverTypeOf(integration.kind);
+  const paging = pagingOf(group.pages ?? []);
   return [
     {
       key,
@@ -85,13 +91,20 @@ export const outboxRow = (
       groupId: group.id,
       payload: compress({
         ...withSummary(
-          webhookPayload(withTitles(notification, named), receiver.name, externalUrl, integration.maxAlerts),
+          webhookPayload(
+            withTitles(notification, named),
+            receiver.name,
+            externalUrl,
+            integration.maxAlerts,
+            isPager,
+          ),
           summary,
           namesBy(named.naming.titles),
           new Date(at),
         ),
         integration: group.integration,
         dedupKey: group.dedupKey,
+        ...(isPager && { paging: integration.sendResolved ? paging : { ...paging, closes: [] } }),
       }),
       alerts: alerts.map((alert) => alert.id),
       state: 'waiting',

@@ -3,7 +3,6 @@ import { setTimeout } from 'node:timers/promises';
 import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
-import { currentPageUrl } from '#lib/http/deprecated.ts';
 import { embedPageStatus, framingOrigins } from '#lib/embeds/api/access.ts';
 import { framingHeaders } from '#lib/http/framing.ts';
 import { guard } from '#lib/http/guard.ts';
@@ -26,9 +25,7 @@ export const proxy = async (request: NextRequest): Promise<NextResponse> => {
     engine?.config().externalUrl ?? null,
     engine?.accounts.settings() ?? null,
   );
-  const elsewhere = mayOpenPage(request, pathname)
-    ? currentPageUrl(request.nextUrl)
-    : loginUrl(request.nextUrl);
+  const elsewhere = mayOpenPage(request, pathname) ? null : loginUrl(request.nextUrl);
   const response =
     rejection !== null
       ? NextResponse.json(rejection.body, { status: rejection.status })

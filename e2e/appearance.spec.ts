@@ -23,7 +23,7 @@ const PATHS = [
   '/nodes/kv-1',
   `/nodes/o-1?${PAST}`,
   '/alerts',
-  '/alerts?group=time&span=7d',
+  '/alerts?group=time&range=7d',
   `/alerts?${PAST}`,
   '/incidents',
   '/risks',

@@ -73,8 +73,7 @@ test('a new host shows its load and the alerts on its instance, long before the 
 });
 
 test('a drag zooms, links keep the range, and the zoom can be undone', async ({ page }) => {
-  await openPage(page, `${product.url}/clusters/orders?span=1h`);
-  await expect(page).toHaveURL(/orders\?range=1h$/);
+  await openPage(page, `${product.url}/clusters/orders?range=1h`);
   await openTab(page, 'History');
   const lanes = page.getByTestId('role-lanes');
   const width = (await lanes.boundingBox())?.width ?? 0;
@@ -91,21 +90,6 @@ test('a drag zooms, links keep the range, and the zoom can be undone', async ({ 
   await expect(page).toHaveURL(/nodes.*at=.*range=[23]\dm/);
   await page.getByRole('button', { name: 'Reset zoom' }).click();
   await expect(page).toHaveURL(`${product.url}${MEMBER}?range=1h`);
-});
-
-test('a range that is chosen while a slow page converts `?span=` is kept', async ({ page }) => {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  await page.addInitScript(() => {
-    const choose = (): void => {
-      if (location.search === '?range=1h') history.pushState(null, '', '?range=6h');
-      else setTimeout(choose);
-    };
-    choose();
-  });
-  await openPage(page, `${product.url}/alerts?span=1h`);
-  await expect(picker(page).locator(':checked')).toHaveText('Last 6 h');
-  await expect(page).toHaveURL(/\?range=6h$/);
 });
 
 test('a range is chosen from one time to another', async ({ page }) => {

@@ -85,7 +85,7 @@ const ACCESS: Readonly<Record<Access, string>> = {
 const routeRow = (route: Description): string[] => [
   code(`${route.method.toUpperCase()} ${route.path}`),
   `${code(accessOf(route))}${route.isByCluster === true ? ' ¹' : ''}${route.isForClusterEditors === true ? ' ²' : ''}`,
-  route.successor === undefined ? (route.summary ?? '') : `Deprecated: use ${code(route.successor)}`,
+  route.summary ?? '',
 ];
 
 export const apiPage = (): string =>

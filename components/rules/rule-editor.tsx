@@ -25,7 +25,7 @@ import { Expression } from './expression.tsx';
 import { GroupLine } from './group-settings.tsx';
 import { MessagePreview } from './message-preview.tsx';
 import { NotifyField } from './notify-field.tsx';
-import { overridesOf } from './overrides/override-form.ts';
+import { overridesOf, withUnits } from './overrides/override-form.ts';
 import { Overrides } from './overrides/overrides.tsx';
 import { RuleActions } from './rule-actions.tsx';
 import { RuleFields } from './rule-fields.tsx';
@@ -113,7 +113,8 @@ export const RuleEditor = ({
   const draft = draftOf(form);
   const group = useGroup(draft.folder, draft.group, readOnly ? rule : null);
   const overrides = rule?.builtin && overridesOf(form.overrides);
-  const previewed = useResults(draft, overrides, group.settings, spanMs, now);
+  const written = overrides && withUnits(overrides, draft);
+  const previewed = useResults(draft, written, group.settings, spanMs, now);
   const { isComplete } = previewed;
   const savedDraft = rule !== null && isDirty && rule.kind === 'alert' ? rule : null;
   const before = usePreview(savedDraft, group.settings, spanMs, now);
@@ -135,11 +136,11 @@ export const RuleEditor = ({
   };
   const direct = useSubmit(async () =>
     saved(
-      await (rule === null || overrides === undefined
+      await (rule === null || written === undefined
         ? group.setUp().then(() => request('post /api/rules', { body: draft }))
         : request('put /api/rules/{rule}/overrides', {
             rule: rule.id,
-            body: { overrides },
+            body: { overrides: written },
             version: rule.version,
           })),
     ),

@@ -1,5 +1,5 @@
 import type { GroupSettingsDto, PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';
-import type { RuleOverrideDto } from '#lib/model/alerts/rule-override.ts';
+import type { WrittenOverride } from '#lib/model/alerts/rule-override.ts';
 import { conditionOf, queryOf } from '#lib/model/rules/condition.ts';
 import { criticalLevelOf } from '#lib/model/rules/levels.ts';
 
@@ -18,7 +18,7 @@ export interface Results extends Previewed {
 /** What a draft does at the page's time, and would have done in its range. */
 export const useResults = (
   draft: RuleDraftDto,
-  overrides: RuleOverrideDto[] | undefined,
+  overrides: WrittenOverride[] | undefined,
   group: GroupSettingsDto,
   spanMs: number,
   now: number,

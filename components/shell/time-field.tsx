@@ -1,5 +1,5 @@
 import { ChevronDown, History } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
@@ -14,8 +14,7 @@ import { LazyPopover } from './on-demand.tsx';
 import { RangePicker } from './range-picker.tsx';
 import { useJson } from './read.ts';
 import { Scrubber } from './scrubber.tsx';
-import { useFormerRange } from './time-range.ts';
-import { goTo, isZoomed, NOTABLE, replaceFormerRange, resetZoom } from './travel.ts';
+import { goTo, isZoomed, NOTABLE, resetZoom } from './travel.ts';
 import { useClock, useNow, useStoppedAt } from './use-now.ts';
 
 const MINUTE_MS = 60_000;
@@ -100,11 +99,6 @@ export const TimeField = ({ open, onOpen }: { open: boolean; onOpen: (open: bool
   const clock = useClock();
   const { isPast, text: at } = useInstant();
   const [button, setButton] = useState<HTMLElement | null>(null);
-  const formerMs = useFormerRange();
-  useEffect(() => {
-    // Links only pass `range` on. Next.js follows changes of the URL once the page has started.
-    if (formerMs !== null && clock !== 0) replaceFormerRange(formerMs);
-  }, [formerMs, clock]);
   const go = (instant: number | null): void => {
     goTo(instant);
     onOpen(false);

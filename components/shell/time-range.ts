@@ -22,12 +22,6 @@ interface Range {
   readonly name: (typeof NAMES)[number];
 }
 
-/** The range in `?span=`, which saved links to alerts and clusters have. On a trace, that is the ID of a span. */
-export const useFormerRange = (): Ms | null => {
-  const span = useSearchParams().get('span');
-  return NAMES.some((name) => name === span) ? parseRange(span) : null;
-};
-
 /** Returns a function that names a range that ends at the page's time. */
 export const useRangeText = (): ((spanMs: Ms) => string) => {
   const t = useTranslations();
@@ -52,7 +46,7 @@ export const useRange = (): Range => {
   const usualMs = useClockValue((now) =>
     fittedRange((at?.getTime() ?? (now || openedAt)) - since, mayBeOlder),
   );
-  const spanMs = useFormerRange() ?? chosenMs ?? usualMs;
+  const spanMs = chosenMs ?? usualMs;
   const name = NAMES.find((each) => (parseRange(each) ?? 0) >= spanMs) ?? '7d';
   return { spanMs, text: useRangeText()(spanMs), name };
 };

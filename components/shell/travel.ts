@@ -94,12 +94,6 @@ export const setWall = (isOn: boolean): void => setParams({ wall: isOn ? '1' : n
 /** Sets the length of the range. */
 export const setRange = (spanMs: Ms): void => setParams({ range: formatRange(spanMs) }, 'replace');
 
-/** Turns `?span=` into `?range=`, once. A busy page may ask again after the user has chosen another range. */
-export const replaceFormerRange = (spanMs: Ms): void => {
-  if (new URL(location.href).searchParams.has('span'))
-    setParams({ span: null, range: formatRange(spanMs) }, 'replace');
-};
-
 /** For each time that a zoom ended at, what the page showed before the first zoom in a row. */
 const beforeZoom = new Map<string | null, Readonly<Record<'at' | 'range', string | null>>>();
 

@@ -5,7 +5,6 @@ import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ALL_ALIASES, limitedDocuments, LimitExceeded } from '#lib/model/yaml/limits.ts';
 import { errorsIn, IGNORED_DOCUMENT, offsetOf } from '#lib/model/yaml/place.ts';
-import { doubtIn } from '#lib/model/yaml/quantity-issues.ts';
 
 import type { AccessReader, Path } from './access.ts';
 import { asWritten } from './as-written.ts';
@@ -102,19 +101,6 @@ export const issueProblems = (issue: z.core.$ZodIssue, places: Places): ConfigPr
 const setAt = (settings: unknown, path: Path, value: unknown): boolean =>
   Reflect.set(Object(valueAt(settings, path.slice(0, -1))), String(path.at(-1)), value);
 
-/** Replaces each value that is in doubt by what it is read as. @returns a warning for each */
-const settleDoubts = (
-  settings: unknown,
-  issues: readonly z.core.$ZodIssue[],
-  places: Places,
-): ConfigProblem[] =>
-  issues.flatMap((issue) => {
-    const doubt = doubtIn(issue);
-    if (doubt === undefined || (valueAt(settings, issue.path) ?? doubt.usedAs) === doubt.usedAs) return [];
-    setAt(settings, issue.path, doubt.usedAs);
-    return issueProblems(issue, places);
-  });
-
 /** Warnings about the keys without a value that are mistakes, or that the schema doesn't know. */
 const emptyKeyWarnings = (
   schema: z.ZodType,
@@ -138,7 +124,7 @@ const emptyKeyWarnings = (
 };
 
 /**
- * Parses the settings of a file, and removes empty values from them. Values that are in doubt become warnings.
+ * Parses the settings of a file, and removes empty values from them.
  * @returns null if it has added problems
  */
 export const parseKeys = <Keys>(
@@ -155,9 +141,7 @@ export const parseKeys = <Keys>(
       return parsed.data;
     }
     const { issues } = parsed.error;
-    const doubts = settleDoubts(settings, issues, places);
-    warnings.push(...doubts);
-    if (doubts.length > 0 || removeEmptyValues(settings, issues)) continue;
+    if (removeEmptyValues(settings, issues)) continue;
     // A value that a comma has cut short is often the cause.
     problems.push(
       ...issues.flatMap((issue) => issueProblems(issue, places)),

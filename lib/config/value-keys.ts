@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { isLabelName } from '#lib/model/series/labels.ts';
 import { parseQuantity } from '#lib/model/units/parse-quantity.ts';
-import { ambiguous, doubt, refuse } from '#lib/model/yaml/quantity-issues.ts';
+import { refuse } from '#lib/model/yaml/quantity-issues.ts';
 import { numeric } from '#lib/model/yaml/scalar.ts';
 
 /** A part of a size such as `1MB512KB`. */
@@ -24,14 +24,10 @@ const plainSize = (text: string): number | null => {
 export const size = z.union([z.string(), z.number()]).transform((value, context) => {
   const text = String(value).normalize('NFKC').trim();
   const plain = plainSize(text);
-  if (/^[1-9]\d{0,2}(?:\.\d+)?$/.test(text))
-    return doubt(context, {
-      message: `${text} has no unit, and is read as ${text} bytes; write for example ${text}MB or ${text}GB`,
-      usedAs: `${text}B`,
-    });
   const read = parseQuantity(text, 'bytes');
-  if (plain !== null && typeof read !== 'number' && read.fault === 'ambiguous')
-    return doubt(context, ambiguous(text, read.other, read.one));
+  if (/^[1-9]\d{0,2}(?:\.\d+)?$/.test(text))
+    return refuse(context, 0, `${text} has no unit; write for example ${text}MB or ${text}GB`);
+  if (typeof read !== 'number' && read.fault === 'ambiguous') return refuse(context, read, '');
   const bytes =
     plain ??
     (typeof read === 'number' ? parseQuantity(text.replace(/(?<=[kmgtpe])b$/i, 'i$&'), 'bytes') : read);

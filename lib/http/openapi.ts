@@ -5,7 +5,6 @@ import { withBasePath } from '#lib/model/base-path.ts';
 import { mapping } from '#lib/model/task.ts';
 import type { Task } from '#lib/model/task.ts';
 
-import { formerNameOf } from './former-fields.ts';
 import type { Parameters } from './query.ts';
 import type { Description } from './route.ts';
 import { ProblemSchema } from './schema.ts';
@@ -14,26 +13,9 @@ export type OpenApi = Record<string, unknown> & { readonly paths: Readonly<Recor
 
 const PATHS = 'paths:\n';
 
-/** Documents the former names of an object's fields. */
-const addFormerFields = (
-  object: z.core.$ZodType,
-  { properties = {} }: z.core.JSONSchema.BaseSchema,
-): void => {
-  if (!(object instanceof z.ZodObject)) return;
-  for (const [name, field] of Object.entries<z.ZodType>(object.shape)) {
-    const former = formerNameOf(field);
-    if (former !== undefined)
-      properties[former] = { ...jsonSchema(field), deprecated: true, description: `Use \`${name}\`` };
-  }
-};
-
 /** The JSON Schema of what is sent (`input`) or returned (`output`). */
 export const jsonSchema = (schema: z.ZodType, io: 'input' | 'output' = 'output'): Record<string, unknown> => {
-  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
-    io,
-    unrepresentable: 'any',
-    override: (found) => addFormerFields(found.zodSchema, found.jsonSchema),
-  });
+  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: 'any' });
   return rest;
 };
 
@@ -66,7 +48,7 @@ export function* openApi(version: string, routes: readonly Description[]): Task<
     content: { 'application/json': { schema: jsonSchema(ProblemSchema) } },
   };
   for (const route of routes) {
-    const { method, path, summary, successor, query = {}, form = false, body, answer, status = 200 } = route;
+    const { method, path, summary, query = {}, form = false, body, answer, status = 200 } = route;
     if (summary === null) continue;
     const inPath = [...path.matchAll(/\{(\w+)\}/g)].map((match) => ({
       name: match[1],
@@ -76,7 +58,6 @@ export function* openApi(version: string, routes: readonly Description[]): Task<
     }));
     (paths[path] ??= {})[method] = {
       summary,
-      ...(successor === undefined ? {} : { deprecated: true, description: `Use \`${successor}\`` }),
       parameters: [...inPath, ...inQuery(query)],
       ...(form ? { requestBody: formBody(query) } : {}),
       ...(body === undefined

@@ -4,7 +4,6 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { parseInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { parseFormerInstant } from './deprecated.ts';
 import { Problem } from './problem.ts';
 
 /**
@@ -68,15 +67,11 @@ export const text = (description: string) => parameter(description, (value) => v
 /** A parsed time. Its mark tells `view/api.ts` that requests write it as RFC 3339 and not as a number. */
 export type Time = Ms & { readonly isTime?: true };
 
-const parseExactTime = (value: string, reject: Reject): Time =>
-  parseInstant(value) ?? reject(`"${value}" isn’t a valid time. Example: 2026-01-31T12:00:00.000Z`);
 const parseTime = (value: string, reject: Reject): Time =>
-  parseInstant(value) ?? parseFormerInstant(value) ?? parseExactTime(value, reject);
+  parseInstant(value) ?? reject(`"${value}" isn’t a valid time. Example: 2026-01-31T12:00:00.000Z`);
 
-/** A timestamp to store, whose zone is never guessed. */
-export const TimeSchema = parseWith(parseExactTime);
-/** A timestamp to read at, outside of a query. */
-export const ReadTimeSchema = parseWith(parseTime);
+/** A timestamp outside of a query. */
+export const TimeSchema = parseWith(parseTime);
 
 export const instant = (description: string) => parameter(description, parseTime);
 

@@ -8,8 +8,6 @@ import type { Permission } from '#lib/model/rights/principal.ts';
 
 import { createBatchedReads } from './batched-reads.ts';
 import { BufferedResponse } from './buffered-response.ts';
-import { currentQuery } from './deprecated.ts';
-import { withFormerFields } from './former-fields.ts';
 import { requireLoopback } from './loopback.ts';
 import { principal, requireEditor } from './principal.ts';
 import { problemOf, retryHeaders } from './problem.ts';
@@ -69,8 +67,6 @@ export interface Description {
   readonly path: string;
   /** Null: not documented, because only tests use it. */
   readonly summary: string | null;
-  /** It is deprecated, and the route at this path does the same. */
-  readonly successor?: string;
   /** Absent: `read` if it only reads, else `write`. */
   readonly access?: Access;
   /** It changes nothing, such as a test message: the audit log leaves it out. */
@@ -192,7 +188,7 @@ export const route = <
     // Another site's form can send anything but JSON without a CORS preflight. Pushes are checked by their token.
     if (body !== undefined && access !== 'push') requireJson(request);
     const version = versioned === true ? versionOf(request) : null;
-    const parsed = parseQuery(query, currentQuery(path, queryOf(request)));
+    const parsed = parseQuery(query, queryOf(request));
     const context = {
       request,
       params,
@@ -207,9 +203,7 @@ export const route = <
     if (clusterScope !== undefined) await requireEditor(() => clusterScope(context));
     const answered: Promise<unknown> = handle(context);
     const isPast = 'at' in parsed && typeof parsed.at === 'number';
-    const result = await (isPast ? inTime(answered) : answered);
-    const type: Answer = definition.answer ?? null;
-    return type === null || typeof type === 'string' ? result : withFormerFields(type, result);
+    return isPast ? inTime(answered) : answered;
   };
   return {
     ...definition,

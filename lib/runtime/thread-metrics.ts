@@ -32,15 +32,19 @@ const addProcessMetrics = (registry: Registry): void => {
 /** The library measures the event loop every 10 ms, and has no values before its second measurement. */
 const LAG_STEP_MS = 11;
 
+/** These would repeat the `process_…` above, which need no scrape to begin. */
+const DOUBLED = [
+  'cpu_user_seconds_total',
+  'cpu_system_seconds_total',
+  'cpu_seconds_total',
+  'resident_memory_bytes',
+  'start_time_seconds',
+];
+
 /** Adds the library's metrics as `quorate_main_…`. They wake the thread, so they begin with the first scrape. */
 const addLibraryMetrics = async (registry: Registry): Promise<void> => {
-  const { user, system } = process.cpuUsage();
   collectDefaultMetrics({ register: registry, prefix: 'quorate_main_' });
-  // The library counts CPU time only from now on.
-  for (const [name, micros] of Object.entries({ cpu_user: user, cpu_system: system, cpu: user + system })) {
-    const counter = registry.getSingleMetric(`quorate_main_process_${name}_seconds_total`);
-    if (counter instanceof Counter) counter.inc(micros / 1e6);
-  }
+  for (const name of DOUBLED) registry.removeSingleMetric(`quorate_main_process_${name}`);
   for (let step = 0; step < 3; step += 1) await pause(LAG_STEP_MS);
 };
 

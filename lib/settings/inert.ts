@@ -60,8 +60,7 @@ export const INERT: Readonly<Record<string, readonly string[]>> = {
   global: ['query_max_series', 'query_max_samples_read', 'query_max_duration'],
   // Our blocks are encoded in another way, and series that have ended leave memory by themselves.
   'storage.tsdb': ['chunk_encoding', 'stale_series_compaction_threshold'],
-  // The last one is a misspelling of `fallback_scrape_protocol` that a release accepted.
-  'scrape_configs.*': [...FOREIGN_SD, ...HTTP_INERT, 'scrape_fallback_protocol'],
+  'scrape_configs.*': [...FOREIGN_SD, ...HTTP_INERT],
   // The rest concerns the sign-in of three cloud providers.
   'remote_write.*': [
     'convert_nhcb_to_classic',

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import fc from 'fast-check';
-
 import { flagSettings } from '#lib/config/flag-settings.ts';
 import { problemText } from '#lib/config/problem.ts';
 
@@ -52,7 +50,7 @@ test('durations, sizes, shares and counts are read as people type them', () => {
   assert.equal(calm(retention('time: 1 year')).storage.samplesMs, 365 * 86_400_000);
 });
 
-test('what has no clear meaning, and was never accepted, is refused', () => {
+test('what has no clear meaning is refused', () => {
   for (const text of ['30', '5 M', '-5 min', '0.2ms', '1 month'])
     assert.match(refusal(override('NodeDown', `for: ${text}`)), /^q.yml:3:5: .*isn’t a valid duration/, text);
   for (const text of ['10 Gb', '10G', '-1 GB'])
@@ -62,19 +60,18 @@ test('what has no clear meaning, and was never accepted, is refused', () => {
   assert.match(refusal('storage:\n  max_series: 200.000'), /is ambiguous; write 200000 or 200$/);
 });
 
-test('an ambiguous threshold keeps its meaning, with a warning', () => {
-  for (const [alert, text, value, advice] of [
-    ['CertificateExpiring', '30', 30, '30s or 30d'],
-    ['etcdHighFsyncDurations', '250', 250, '250s or 250ms'],
-    ['etcdHighFsyncDurations', '1.000 ms', 0.001, '1 ms or 1000 ms'],
-    ['ZooKeeperOutstandingRequests', '1.000', 1, '1 or 1000'],
-    ['ServiceFailing', '1', 1, '100% or 1%'],
-    ['CockroachDBStoreDiskLow', '10', 10, '1000% or 10%'],
-  ] as const) {
-    const { config, warnings } = started(override(alert, `threshold: ${text}`));
-    assert.equal(config.ruleOverrides[0]?.threshold, value);
-    assert.match(warnings.join('\n'), new RegExp(`^q.yml:3:5: .* ${text} is ambiguous.*; write ${advice}$`));
-  }
+test('an ambiguous threshold is refused', () => {
+  for (const [alert, text, advice] of [
+    ['CertificateExpiring', '30', '30s or 30d'],
+    ['etcdHighFsyncDurations', '250', '250s or 250ms'],
+    ['etcdHighFsyncDurations', '1.000 ms', '1000 ms or 1 ms'],
+    ['ZooKeeperOutstandingRequests', '1.000', '1000 or 1'],
+    ['ServiceFailing', '1', '100% or 1%'],
+  ] as const)
+    assert.match(
+      refusal(override(alert, `threshold: ${text}`)),
+      new RegExp(`^q.yml:3:5: .* is ambiguous; write ${advice}$`),
+    );
 });
 
 test('a clear threshold gets no warning', () => {
@@ -86,54 +83,34 @@ test('a clear threshold gets no warning', () => {
     ['etcdHighFsyncDurations', '0.250', 0.25],
     ['etcdDatabaseQuotaLowSpace', '0.9', 0.9],
     ['etcdDatabaseQuotaLowSpace', '92,5 %', 0.925],
+    ['etcdDatabaseQuotaLowSpace', '90', 0.9],
+    ['CockroachDBStoreDiskLow', '10', 0.1],
+    ['ServiceFailing', '2.5', 0.025],
+    ['ServiceFailing', '0.6', 0.6],
+    ['ConsumerGroupBehind', '60', 60],
     ['MembersMissing', '1', 1],
   ] as const)
     assert.equal(calm(override(alert, `threshold: ${text}`)).ruleOverrides[0]?.threshold, value);
 });
 
 test('a threshold that turns its alert off fails the check, and still starts', () => {
-  for (const text of ['90', '150%'])
+  for (const text of ['150', '150%'])
     assert.match(
       started(override('etcdDatabaseQuotaLowSpace', `threshold: ${text}`)).warnings.at(-1) ?? '',
       /^fails q.yml:3:5: this threshold turns etcdDatabaseQuotaLowSpace off. The value can never be above/,
     );
 });
 
-test('other ambiguous values keep their meaning, with a warning', () => {
-  const { config, warnings } = started(
-    `global: { sample_limit: 10.000 }\n${retention('size: 10\n    percentage: 0.8')}\n  logs: { size: 1.500GB }\n${objective('0.999')}`,
-  );
-  const { storage, objectives } = config;
-  assert.deepEqual(
-    [storage.maxBytes, storage.maxPercentage, storage.logs.maxBytes, objectives[0]?.targetPercent],
-    [10, 0.8, 1.5 * GIB, 0.999],
-  );
-  assert.deepEqual(warnings.map((text) => text.split('write ')[1]).toSorted(), [
-    '0.8% or 80%',
-    '0.999% or 99.9%',
-    '1.5GB or 1500GB',
-    '10 or 10000',
-    'for example 10MB or 10GB',
-  ]);
-  const flags = flagSettings({ QUORATE_RETENTION_SIZE: '10' });
-  assert.deepEqual([flags.retention.size, flags.warnings.length], [10, 1]);
-});
-
-test('every number that was a threshold still is the same one', () => {
-  const number = fc.stringMatching(/^-?\d{1,4}(?:\.\d{1,3})?$/);
-  const alert = fc.constantFrom(
-    'CertificateExpiring',
-    'RedisMemoryHigh',
-    'LeaderChurn',
-    'etcdGRPCRequestsSlow',
-  );
-  fc.assert(
-    fc.property(alert, number, (name, text) => {
-      const [read] = started(override(name, `threshold: ${text}`)).config.ruleOverrides;
-      assert.ok(read?.threshold === Number(text), `${read?.threshold}`);
-    }),
-    { seed: 1, numRuns: 300 },
-  );
+test('other ambiguous values are refused', () => {
+  for (const [text, advice] of [
+    ['global: { sample_limit: 10.000 }', '10000 or 10'],
+    [retention('size: 10'), 'for example 10MB or 10GB'],
+    [retention('size: 1.500GB'), '1500GB or 1.5GB'],
+    [retention('percentage: 0.8'), '0.8% or 80%'],
+    [objective('0.999'), '0.999% or 99.9%'],
+  ] as const)
+    assert.equal(refusal(text).split('write ')[1], advice);
+  assert.throws(() => flagSettings({ QUORATE_RETENTION_SIZE: '10' }), /retention.size 10 has no unit/);
 });
 
 test('a value that a comma cuts short is named, without its rest', () => {

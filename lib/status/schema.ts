@@ -2,7 +2,6 @@ import { z } from 'zod';
 
 import { SummarySchema } from '#lib/events/api/schema.ts';
 import { FindingSchema, QuorumSchema, TermSchema } from '#lib/events/projection.ts';
-import { formerly } from '#lib/http/former-fields.ts';
 import { instant, TextSchema } from '#lib/http/schema.ts';
 import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
@@ -564,16 +563,6 @@ export const StreamDeltaSchema = z.object({
   removedClusters: z.array(z.string()).optional(),
 });
 export type StreamDelta = z.infer<typeof StreamDeltaSchema>;
-
-const { quorum, summary, members, brokenLinks } = ClusterSchema.shape;
-formerly(quorum.unwrap().shape.quorumSize, 'needs');
-formerly(summary.shape.mostSuspect, 'strongest');
-formerly(summary.shape.mostSuspect.unwrap().shape.phi, 'fused');
-formerly(members.element.shape.phi, 'fused');
-formerly(brokenLinks, 'cuts');
-formerly(NodeSchema.shape.phi, 'fused');
-formerly(NodeSchema.shape.suspicion.shape.phi, 'fused');
-formerly(StreamDeltaSchema.shape.removed, 'gone');
 
 /** How many false alarms each limit of silence would have caused in the last week. */
 export const SensitivitySchema = z.object({

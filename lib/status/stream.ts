@@ -4,7 +4,6 @@ import { eventDto } from '#lib/events/api/dto.ts';
 import { onNewEvents } from '#lib/events/service/announcements.ts';
 import { openEventStream } from '#lib/http/event-stream.ts';
 import type { EventStream } from '#lib/http/event-stream.ts';
-import { withFormerFields } from '#lib/http/former-fields.ts';
 import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import type { Lang } from '#lib/messages/lang.ts';
@@ -12,7 +11,6 @@ import type { Ms } from '#lib/model/time.ts';
 import { pause } from '#lib/runtime/clock.ts';
 
 import { createFrames, parseScope } from './frames.ts';
-import { StreamDeltaSchema, StreamSnapshotSchema } from './schema.ts';
 import type { StatusServices } from './services.ts';
 
 const FRAME_MS: Ms = 250;
@@ -66,10 +64,9 @@ const createFeed = (engine: StatusServices, scope: string, lang: Lang, onEnd: ()
   const sendFrames = async (ready: readonly Subscriber[]): Promise<void> => {
     const joining = [...subscribers].filter(({ hasSnapshot }) => !hasSnapshot);
     const { delta, snapshot } = await nextFrames(joining.length > 0);
-    if (delta !== null)
-      send(ready, `event: delta\ndata: ${JSON.stringify(withFormerFields(StreamDeltaSchema, delta))}\n\n`);
+    if (delta !== null) send(ready, `event: delta\ndata: ${JSON.stringify(delta)}\n\n`);
     if (snapshot === null) return;
-    const data = JSON.stringify(withFormerFields(StreamSnapshotSchema, snapshot));
+    const data = JSON.stringify(snapshot);
     send(joining, `event: snapshot\ndata: ${data}\n\n`);
     for (const subscriber of joining) {
       if (subscriber.lastEventId !== null) send([subscriber], `id: ${subscriber.lastEventId}\n\n`);

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { z } from 'zod';
@@ -10,9 +10,7 @@ import type { Client } from './scene.ts';
 
 /** Finds the names that a checkout of Quorate offers to its users. */
 
-/** Imports the first of some files that a checkout has. They have moved between releases. */
-const load = <Module>(root: string, ...files: string[]): Promise<Module> =>
-  import(path.join(root, files.find((file) => existsSync(path.join(root, file))) ?? files.join(' or ')));
+const load = <Module>(root: string, file: string): Promise<Module> => import(path.join(root, file));
 
 const matches = (text: string, pattern: RegExp): string[] => [...new Set(text.match(pattern))].toSorted();
 
@@ -56,16 +54,8 @@ const routeNames = async (client: Client): Promise<Name[]> => {
 };
 
 const streamNames = async (root: string): Promise<Name[]> => {
-  const schemas = await load<typeof import('#lib/status/schema.ts')>(
-    root,
-    'lib/status/schema.ts',
-    'lib/api/schema.ts',
-  );
-  const { jsonSchema = schemaOf } = await load<{ jsonSchema?: typeof schemaOf }>(
-    root,
-    'lib/http/openapi.ts',
-    'lib/api/openapi.ts',
-  );
+  const schemas = await load<typeof import('#lib/status/schema.ts')>(root, 'lib/status/schema.ts');
+  const { jsonSchema } = await load<{ jsonSchema: typeof schemaOf }>(root, 'lib/http/openapi.ts');
   return [
     ...under('snapshot', fieldsOf(jsonSchema(schemas.StreamSnapshotSchema))),
     ...under('delta', fieldsOf(jsonSchema(schemas.StreamDeltaSchema))),
@@ -74,17 +64,8 @@ const streamNames = async (root: string): Promise<Name[]> => {
 
 /** The keys that a configuration file may have, with or without effect. */
 export const configNames = async (root: string): Promise<Name[]> => {
-  const former = ['lib/config/schema.ts', 'lib/engine/config/schema.ts'];
-  const { rootKeys } = await load<typeof import('#lib/settings/schema.ts')>(
-    root,
-    'lib/settings/schema.ts',
-    ...former,
-  );
-  const { INERT } = await load<typeof import('#lib/settings/inert.ts')>(
-    root,
-    'lib/settings/inert.ts',
-    ...former,
-  );
+  const { rootKeys } = await load<typeof import('#lib/settings/schema.ts')>(root, 'lib/settings/schema.ts');
+  const { INERT } = await load<typeof import('#lib/settings/inert.ts')>(root, 'lib/settings/inert.ts');
   const inert = Object.entries(INERT).flatMap(([place, keys]) =>
     keys.map((key) => [...(place.match(/\w+/g) ?? []), key]),
   );
@@ -113,10 +94,9 @@ const seriesNames = (root: string): string[] => {
 };
 
 const alertNames = async (root: string, client: Client): Promise<string[]> => {
-  const { BUILTIN_IDS = [] } = await load<{ BUILTIN_IDS?: Iterable<string> }>(
+  const { BUILTIN_IDS } = await load<{ BUILTIN_IDS: Iterable<string> }>(
     root,
     'lib/alerting/rules/builtin-rules.ts',
-    'lib/rules/ready-rules.ts',
   );
   return matches([...BUILTIN_IDS, await client.text('GET /api/rules')].join(' '), /(?<=\bready-)\w+/g);
 };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
 
@@ -12,8 +12,17 @@ import { createClient, RECORDINGS, startScene } from './scene.ts';
 
 const root = path.join(import.meta.dirname, '../../..');
 
-/** Values that c4c92fa4 returned where 30c0c0b4 returns others. A field can't have both (`docs/upgrading.md`). */
-const REPLACED = / › response › .*(?:source › =ready|kind › =channel\.changed)$/;
+/** The recording whose names must still work. Older ones only have their data. */
+const LAST_RELEASE = 'f35884e8';
+
+/** Names that it offered, but had deprecated (`docs/upgrading.md`). */
+const REMOVED = [
+  /^routes › \w+ \/api\/(?:channels|targets\/look)\b/,
+  /^(?:routes › .* › response|stream) › (?:.* › )?(?:needs|strongest|cuts|fused)(?: › |$)/,
+  /^stream › delta › gone$/,
+  /^configuration › scrape_configs › scrape_fallback_protocol$/,
+  /^metrics › quorate_main_process_(?:cpu_|resident_memory_|start_time_)/,
+];
 
 const scene = await startScene();
 const quorate = await startQuorate({ config: `${scene.config}self: { canary: [] }` });
@@ -27,18 +36,17 @@ await scene.kv.kill('kv-1');
 const { body } = await eventually('a message about the node', async () => scene.received[0]);
 const names = await interfaceNames(root, client, body);
 
-for (const release of readdirSync(RECORDINGS))
-  test(`every route, field, command, flag, key, metric and alert of ${release} still exists`, async () => {
-    const released = readFileSync(path.join(RECORDINGS, release, 'names.yml'), 'utf8');
-    const missing = async (): Promise<string[]> =>
-      missingNames(released, formatNames([...names, ...(await metricNames(client))])).filter(
-        (name) => !REPLACED.test(name),
-      );
-    await eventually('all series were written', async () =>
-      (await missing()).every((name) => !name.startsWith('labels of series')),
-    ).catch(() => undefined); // the assertion names them
-    assert.deepEqual(await missing(), []);
-  });
+test(`every route, field, command, flag, key, metric and alert of ${LAST_RELEASE} still exists`, async () => {
+  const released = readFileSync(path.join(RECORDINGS, LAST_RELEASE, 'names.yml'), 'utf8');
+  const missing = async (): Promise<string[]> =>
+    missingNames(released, formatNames([...names, ...(await metricNames(client))])).filter(
+      (name) => !REMOVED.some((pattern) => pattern.test(name)),
+    );
+  await eventually('all series were written', async () =>
+    (await missing()).every((name) => !name.startsWith('labels of series')),
+  ).catch(() => undefined); // the assertion names them
+  assert.deepEqual(await missing(), []);
+});
 
 test('the commands and flags that the help lists are accepted', () => {
   const { commands, flags } = commandLine(root);

@@ -1,4 +1,6 @@
-import type { RuleOverrideDto } from '#lib/model/alerts/rule-override.ts';
+import { thresholdText } from '#lib/messages/unit-text.ts';
+import { quantityOf } from '#lib/model/rules/quantity.ts';
+import type { RuleOverrideDto, WrittenOverride } from '#lib/model/alerts/rule-override.ts';
 import { formatDuration } from '#lib/model/time.ts';
 import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 
@@ -43,3 +45,16 @@ export const overridesOf = (forms: readonly OverrideForm[]): RuleOverrideDto[] =
       ? []
       : { ...(clusters && { clusters: [...clusters] }), ...changes };
   });
+
+/** Overrides for a request. Without its unit, the threshold 100% would be 1, which the server finds ambiguous. */
+export const withUnits = (
+  overrides: readonly RuleOverrideDto[],
+  rule: Parameters<typeof quantityOf>[0],
+): WrittenOverride[] => {
+  const { unit } = quantityOf(rule);
+  return overrides.map((override) =>
+    override.threshold === undefined || unit === ''
+      ? override
+      : { ...override, threshold: thresholdText(override.threshold, unit, 'en', false) },
+  );
+};

@@ -3,7 +3,6 @@ import 'server-only';
 import { stringify } from 'yaml';
 import { z } from 'zod';
 
-import { currentPath } from '#lib/http/deprecated.ts';
 import { principal } from '#lib/http/principal.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { textOf as bodyText } from '#lib/http/request.ts';
@@ -103,8 +102,7 @@ export const audited = async (
   request: Request,
   run: () => Promise<Response>,
 ): Promise<Response> => {
-  const { pathname: requested, search } = new URL(request.url);
-  const pathname = currentPath(route, requested);
+  const { pathname, search } = new URL(request.url);
   const { collection, id: inPath } = subjectOf(own, route, pathname);
   // Alertmanager's API edits a silence by its ID in the body.
   const id = inPath ?? (route.path === '/api/v2/silences' ? await idIn(request) : null);

@@ -193,14 +193,6 @@ test('a setting that doesn’t act is reported, and fails the check if messages 
   }
 });
 
-test('a wrong entry of a type that releases ignored fails the check, but the file still loads', () => {
-  for (const entry of [
-    'webex_configs: [{}]',
-    'victorops_configs: [{ routing_key: a, api_key_file: none }]',
-  ]) {
-    const loaded = load(`route: { receiver: ops }\nreceivers: [{ name: ops, ${entry} }]`);
-    assert.ok(loaded.ok, JSON.stringify(loaded));
-    assert.deepEqual(loaded.config.notify?.receivers[0]?.integrations, []);
-    assert.ok(loaded.warnings.some(({ failsCheck, message }) => failsCheck && message.includes('left out')));
-  }
+test('a wrong entry makes the file invalid', () => {
+  assert.ok(!load('route: { receiver: ops }\nreceivers: [{ name: ops, webex_configs: [{}] }]').ok);
 });

@@ -178,25 +178,6 @@ const integrationOf = (
   };
 };
 
-/** Releases started with any entry of these types, which they ignored. */
-const FORMERLY_IGNORED = new Set(['incidentio', 'rocketchat', 'teamsconnector', 'victorops', 'webex']);
-
-/** Like `integrationOf`, but a wrong entry is left out instead of making the file invalid. */
-const optionalIntegrationOf: typeof integrationOf = (type, entry, at, defaults, reading) => {
-  let isWrong = false;
-  const problem: Report = (place, message) => {
-    isWrong = true;
-    reading.fault(place, `this entry is left out: ${message}`);
-  };
-  const integration = integrationOf(type, entry, at, defaults, {
-    ...reading,
-    problem,
-    access: reading.access.reportingTo(problem),
-    invalid: ({ path, message }) => problem(path, `${String(path.at(-1))}: ${message}`),
-  });
-  return isWrong ? null : integration;
-};
-
 /** The destinations of a receiver, in the order of the receiver types, and the lists with entries that can't be used. */
 export const integrationsOf = (
   receiver: ReceiverKeys,
@@ -209,8 +190,7 @@ export const integrationsOf = (
   const leftOut = new Set<string>(unsupported);
   const integrations = RECEIVER_TYPES.flatMap((type) =>
     receiver[type.config.key].flatMap((entry, index) => {
-      const read = FORMERLY_IGNORED.has(type.kind) ? optionalIntegrationOf : integrationOf;
-      const integration = read(type, entry, [...at, type.config.key, index], defaults, reading);
+      const integration = integrationOf(type, entry, [...at, type.config.key, index], defaults, reading);
       if (integration === null) leftOut.add(type.config.key);
       return integration ?? [];
     }),

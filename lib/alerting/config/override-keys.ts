@@ -4,13 +4,12 @@ import type { Reading } from '#lib/config/reading.ts';
 import { inEnglish } from '#lib/messages/english.ts';
 import { RuleOverrideSchema } from '#lib/model/alerts/rule-override.ts';
 import { duration } from '#lib/model/yaml/duration-schema.ts';
-import { doubt, refuse } from '#lib/model/yaml/quantity-issues.ts';
 
 import { BUILTIN_RULES } from '../rules/builtin-rules.ts';
 import { overridden, overrideProblem } from '../rules/overrides/overrides.ts';
 import type { FileOverride } from '../rules/overrides/overrides.ts';
+import { readThreshold } from '../rules/overrides/typed-threshold.ts';
 import { unreachable } from '../rules/unreachable.ts';
-import { readThreshold, writtenThreshold } from './typed-threshold.ts';
 
 const { clusters, severity, receiver } = RuleOverrideSchema.shape;
 
@@ -25,7 +24,7 @@ export const overrideKeys = z.array(
         .union([z.string(), z.number()])
         .optional()
         .describe(
-          'What its value is compared with, such as `70%` or `14d`. A number alone has the unit of its expression.',
+          'What its value is compared with, such as `70%` or `14d`. For a share, `70` and `0.7` mean the same. Another number has the unit of the expression.',
         ),
       severity: severity.describe('Replaces the label `severity`.'),
       receiver: receiver.describe('The receiver that gets its alerts, whatever the routes say.'),
@@ -39,11 +38,10 @@ export const overrideKeys = z.array(
       );
       if (message !== null) context.addIssue({ code: 'custom', message });
       if (message !== null || rule === undefined || written === undefined) return { alert, ...override };
-      const threshold = readThreshold(rule, String(written));
+      const threshold = readThreshold(rule, written);
       if (typeof threshold === 'number') return { alert, ...override, threshold };
-      if ('usedAs' in threshold) return doubt(context, threshold, ['threshold']);
-      const wrong = `"${written}" is no threshold for ${alert}; write one like its own, ${writtenThreshold(rule)}`;
-      return refuse(context, threshold, wrong, ['threshold']);
+      context.addIssue({ code: 'custom', path: ['threshold'], message: threshold.problem });
+      return z.NEVER;
     }),
 );
 

@@ -2,7 +2,6 @@ import 'server-only';
 
 import { embedPanelOf, isClusterKind } from '#lib/dashboards/dashboard.ts';
 import { countAnonymous } from '#lib/http/anonymous-rates.ts';
-import { withFormerFields } from '#lib/http/former-fields.ts';
 import type { RequestOutline } from '#lib/http/request.ts';
 import { cachedBody } from '#lib/http/response-cache.ts';
 import type { SharedBody } from '#lib/http/shared-body.ts';
@@ -21,7 +20,7 @@ import { clusterOfTile, findTile, readTile } from './dashboard/dashboard.ts';
 import { embedOptions, embedProblem } from './options.ts';
 import type { EmbedOptions } from './options.ts';
 import { READERS } from './panels.ts';
-import { EMBED_PANELS, EmbedSchema } from './schema.ts';
+import { EMBED_PANELS } from './schema.ts';
 import type { EmbedDto, EmbedPanelName } from './schema.ts';
 import { live } from './services.ts';
 import { titlesOfPanel } from './titles.ts';
@@ -124,10 +123,7 @@ export const readEmbedFor = (request: RequestOutline, panel: string): Promise<Sh
       panel === 'chart' && [title, unit],
       panel === 'dashboard' && [tile, signedAtOf(live().embeds, query)],
     ];
-    const write = async (): Promise<string> => {
-      const data = await readEmbed(panel, query, lang);
-      return JSON.stringify(isBrief(query) ? data : withFormerFields(EmbedSchema, data));
-    };
+    const write = async (): Promise<string> => JSON.stringify(await readEmbed(panel, query, lang));
     return cachedBody(key, 'application/json', write, () => countAnonymous('computed'));
   });
 };

@@ -12,6 +12,8 @@ import { parseDuration } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { NO_TITLES } from '#lib/model/titles.ts';
 
+import { signedTime } from './signed-time.ts';
+
 /** Options in the URL of an embedded panel. */
 export interface EmbedOptions {
   readonly lang: Lang;
@@ -93,7 +95,7 @@ const durationOf = (
 const instantOf = (query: URLSearchParams, lang: Lang): Ms | null => {
   const text = query.get('at');
   if (text === null || text === '') return null;
-  const parsed = AT.at.safeParse(text);
+  const parsed = AT.at.safeParse(signedTime(text));
   if (!parsed.success) throw badOption(lang, 'at', text, '2026-01-31T12:00:00Z');
   return parsed.data;
 };

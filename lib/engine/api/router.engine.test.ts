@@ -174,8 +174,8 @@ interface Sent {
 }
 
 /** Sends a valid request to a route, except for what is given. */
-const send = ({ method, path, successor, body, form, access }: Route, sent: Sent = {}): Promise<Response> => {
-  const needed = NEEDED[`${method} ${successor ?? path}`] ?? NEEDED[path] ?? {};
+const send = ({ method, path, body, form, access }: Route, sent: Sent = {}): Promise<Response> => {
+  const needed = NEEDED[`${method} ${path}`] ?? NEEDED[path] ?? {};
   const query = sent.query ?? needed.query ?? '';
   const address = path
     .replace('{panel}', 'overview')

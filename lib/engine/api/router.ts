@@ -11,7 +11,6 @@ import { malformedPath } from '#lib/http/malformed-path.ts';
 import { Problem, problemOf, retryHeaders } from '#lib/http/problem.ts';
 import { accessOf, respond } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
-import { withBasePath } from '#lib/model/base-path.ts';
 
 import { routes } from './routes.ts';
 
@@ -164,12 +163,6 @@ export const handle = async (
 ): Promise<Response> => {
   const found = find(pathname);
   if (found !== null) return respondFor(...found, request);
-  const bare = pathname.replace(/\/$/, '');
-  if (find(bare) !== null)
-    return new Response(null, {
-      status: 308,
-      headers: { location: withBasePath(bare + new URL(request.url).search) },
-    });
   return respond(async () => {
     throw new Problem('not-found', `the API has no ${pathname}; /api/openapi.json lists what it has`);
   });

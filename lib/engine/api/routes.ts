@@ -61,7 +61,6 @@ import { traceRoutes } from '#lib/traces/api/routes.ts';
 import { prefixedZipkinRoutes, zipkinRoutes } from '#lib/traces/api/zipkin/routes.ts';
 
 import { live } from '../handle.ts';
-import { withFormerRoutes } from './former-routes.ts';
 
 /** The OpenAPI document and its YAML, once they were requested. Each takes about a second to make. */
 let document: Promise<OpenApi> | null = null;
@@ -106,7 +105,7 @@ const pageRoutes = [
 export type PageRoute = (typeof pageRoutes)[number];
 
 /** Every operation of the HTTP API. */
-export const routes: readonly Route[] = withFormerRoutes([
+export const routes: readonly Route[] = [
   ...pageRoutes,
   ...rulerRoutes,
   ...queryRoutes,
@@ -144,4 +143,4 @@ export const routes: readonly Route[] = withFormerRoutes([
     answer: z.record(z.string(), z.unknown()),
     handle: readDocument,
   }),
-]);
+];

@@ -2,7 +2,6 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { currentQuery } from '../deprecated.ts';
 import { parseQuery } from '../query.ts';
 import type { Parameters } from '../query.ts';
 import type { Context, Description, Route } from '../route.ts';
@@ -47,7 +46,7 @@ export const prometheusRoute = <const Path extends string, Query extends Paramet
         return handle({
           request,
           params: params as Context<Path, Query, undefined>['params'], // the path that types it was matched
-          query: parseQuery(query, currentQuery(path, await parametersOf(request)), invalidParameter),
+          query: parseQuery(query, await parametersOf(request), invalidParameter),
         });
       }),
   };

@@ -53,7 +53,6 @@ export const sampleStorage = (
   { warnings, places }: Reading,
 ): SampleStorageConfig => {
   const flags = flagSettings();
-  warnings.push(...flags.warnings.map((warning) => places(['storage'], warning)));
   const retention = { ...flags.retention, ...(keys?.retention ?? keys?.tsdb?.retention) };
   for (const key of ['time', 'size'] as const)
     if (flags.retention[key] !== undefined && flags.retention[key] !== retention[key])

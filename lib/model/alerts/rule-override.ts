@@ -19,4 +19,14 @@ export const RuleOverrideSchema = z.strictObject({
   receiver: z.string().min(1).max(200).optional(),
 });
 export type RuleOverrideDto = z.infer<typeof RuleOverrideSchema>;
+/** An override as a request has it. */
+export const WrittenOverrideSchema = RuleOverrideSchema.extend({
+  threshold: z
+    .union([z.number(), z.string().max(100)])
+    .optional()
+    .describe(
+      'As in `rule_overrides`, such as `70%` or `14d`. Responses have it in the unit of the expression.',
+    ),
+});
+export type WrittenOverride = z.infer<typeof WrittenOverrideSchema>;
 export type RuleOverride = Frozen<RuleOverrideDto>;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { rounded } from '../units/exact.ts';
 import { parseQuantity } from '../units/parse-quantity.ts';
-import { ambiguous, doubt, refuse } from './quantity-issues.ts';
+import { refuse } from './quantity-issues.ts';
 
 /**
  * Schemas for settings that come from YAML as they were written, or from elsewhere with their type. Only the schema of a
@@ -38,9 +38,7 @@ export const numeric = (schema: z.ZodNumber) =>
       if (typeof read === 'number') return plain ?? read;
       if (plain === null) return refuse(context, read, 'must be a number');
       if (read.fault !== 'ambiguous' || !schema.safeParse(Number(read.one)).success) return plain;
-      return schema.safeParse(plain).success
-        ? doubt(context, ambiguous(value, read.other, read.one))
-        : refuse(context, read, '');
+      return refuse(context, read, '');
     })
     .pipe(schema);
 
@@ -53,6 +51,8 @@ export const percentage = (schema: z.ZodNumber) =>
       const read = plainNumber(value) ?? parseQuantity(value, 'percent');
       if (typeof read !== 'number') return refuse(context, read, 'must be a percentage, such as 90%');
       const mayBeFraction = read > 0 && read < 1 && /\d\s*$/.test(value);
-      return mayBeFraction ? doubt(context, ambiguous(value, `${read}%`, `${rounded(read * 100)}%`)) : read;
+      return mayBeFraction
+        ? refuse(context, { fault: 'ambiguous', one: `${read}%`, other: `${rounded(read * 100)}%` }, '')
+        : read;
     })
     .pipe(schema);

@@ -20,9 +20,8 @@ const peerStatus = z.object({
   role: z.enum(ROLES),
   isSole: z.boolean(),
   hasDatabase: z.boolean(),
-  // An earlier release doesn't send these.
-  isFaulty: z.boolean().default(false),
-  isLoaded: z.boolean().default(true),
+  isFaulty: z.boolean(),
+  isLoaded: z.boolean(),
   reach: z.object({ up: z.number(), down: z.number(), roundMs: z.number() }),
   // A later release may have more kinds.
   troubles: z.array(

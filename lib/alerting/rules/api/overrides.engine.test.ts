@@ -57,6 +57,24 @@ test('a duration from the file delays one cluster only, also in the back-test', 
   );
 });
 
+test('the threshold of a share is read as in the file, and keeps its meaning when it is sent back', async () => {
+  const line = 'PUT /api/rules/ready-LimitNearlyReached/overrides';
+  const put = (threshold: number | string, version: number) => ({
+    body: { overrides: [{ threshold }] },
+    version,
+  });
+  assert.match(JSON.stringify(await answer(line, put(1, 1))), /400.*is ambiguous; write 100% or 1%/);
+  for (const [index, [written, threshold]] of (
+    [
+      [85, 0.85],
+      [0.7, 0.7],
+      ['150 %', 1.5],
+      [1.5, 1.5],
+    ] as const
+  ).entries())
+    assert.deepEqual((await read(RuleSchema, line, put(written, index + 1))).overrides, [{ threshold }]);
+});
+
 test('a threshold, severity and receiver apply to one cluster until the rule is reset', async () => {
   const overrides = [{ clusters: ['b', 'gone'], threshold: -1, severity: 'info', receiver: '{{ ops' }];
   const rule = await read(RuleSchema, CHURN, { body: { overrides }, version: 1 });

@@ -9,10 +9,10 @@ import type { RuleGroupView, RuleView } from '#lib/alerting/service/services.ts'
 import { iso, isoOrNull, textDto } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
-import { ReadTimeSchema } from '#lib/http/query.ts';
+import { TimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
+import type { RuleOverride, WrittenOverride } from '#lib/model/alerts/rule-override.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
@@ -20,6 +20,7 @@ import { parsePromql, PromqlError } from '#lib/query/promql/promql.ts';
 import { BUILTIN_RULES } from '../builtin-rules.ts';
 import { conditionsOf } from '../conditions.ts';
 import { overrideProblem, tuned } from '../overrides/overrides.ts';
+import { readThreshold } from '../overrides/typed-threshold.ts';
 import { groupKey } from '../rule.ts';
 import type { GroupSettings, Rule, RuleDraft } from '../rule.ts';
 import { unreachable } from '../unreachable.ts';
@@ -154,21 +155,33 @@ export const switchRule = async (id: string, enabled: boolean): Promise<RuleDto>
 };
 
 /** A built-in rule as it would be with these overrides. @throws Problem if one of them couldn't act */
-const withOverrides = async (id: string, overrides: readonly RuleOverride[]): Promise<Rule> => {
-  const { name, source, enabled, givenOverrides = [] } = (await find(live(), id)).view.rule;
+const withOverrides = async (id: string, overrides: readonly WrittenOverride[]): Promise<Rule> => {
+  const {
+    name,
+    source,
+    enabled,
+    givenOverrides = [],
+    overrides: stored = [],
+  } = (await find(live(), id)).view.rule;
   const builtin = source === 'builtin' ? BUILTIN_RULES.get(name) : undefined;
   if (builtin === undefined)
     throw new Problem('bad-request', `${name} isn’t built in; edit the rule itself`, 'overrides');
-  for (const [index, override] of overrides.entries()) {
-    const problem = overrideProblem(name, override);
+  const read = overrides.map(({ threshold: written, ...others }, index): RuleOverride => {
+    const problem = overrideProblem(name, written === undefined ? others : { ...others, threshold: 0 });
     if (problem !== null) throw new Problem('bad-request', `overrides.${index}: ${problem}`, 'overrides');
-  }
-  return tuned({ ...builtin, enabled }, givenOverrides, overrides);
+    if (written === undefined) return others;
+    // Responses have 1 for 100%, so a number that a client only sends back keeps its meaning.
+    const threshold =
+      stored.find((each) => each.threshold === written)?.threshold ?? readThreshold(builtin, written);
+    if (typeof threshold === 'number') return { ...others, threshold };
+    throw new Problem('bad-request', `overrides.${index}.threshold: ${threshold.problem}`, 'overrides');
+  });
+  return tuned({ ...builtin, enabled }, givenOverrides, read);
 };
 
 export const overrideRule = async (
   id: string,
-  overrides: readonly RuleOverride[],
+  overrides: readonly WrittenOverride[],
   expected: number | null,
 ): Promise<RuleDto> => {
   const draft = storedDraft(await withOverrides(id, overrides));
@@ -212,7 +225,7 @@ export const renderRule = async (draft: RuleDraftDto): Promise<{ yaml: string }>
   return { yaml: yamlOf(draft, await settingsFor(engine, draft.folder, draft.group)) };
 };
 
-const SpanSchema = z.object({ from: ReadTimeSchema, to: ReadTimeSchema });
+const SpanSchema = z.object({ from: TimeSchema, to: TimeSchema });
 
 export const previewRule = async (
   request: PreviewRequestDto,

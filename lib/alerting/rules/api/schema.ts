@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
-import { MAX_OVERRIDES, RuleOverrideSchema } from '#lib/model/alerts/rule-override.ts';
+import { MAX_OVERRIDES, RuleOverrideSchema, WrittenOverrideSchema } from '#lib/model/alerts/rule-override.ts';
 import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 
 import { RULE_SOURCES, tooManyTexts } from '../rule.ts';
@@ -58,7 +58,7 @@ export const RuleGroupSchema = GroupSettingsSchema.extend({
 });
 export type RuleGroupDto = z.infer<typeof RuleGroupSchema>;
 
-const overrides = z.array(RuleOverrideSchema).max(MAX_OVERRIDES);
+const overrides = z.array(WrittenOverrideSchema).max(MAX_OVERRIDES);
 
 /** `PUT /api/rules/<id>/overrides`, with If-Match. An empty list resets the rule. */
 export const RuleOverridesSchema = z.object({ overrides });
@@ -88,7 +88,7 @@ export const RuleSchema = RuleDraftSchema.extend({
   /** The settings of its group. */
   settings: GroupSettingsSchema,
   /** Only built-in rules have these two. The fields above already follow the overrides for all clusters. */
-  overrides: overrides.optional(),
+  overrides: z.array(RuleOverrideSchema).optional(),
   builtin: z
     .object({
       forMs: z.number(),

@@ -2,6 +2,7 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { visible } from '#lib/messages/visible.ts';
 import type { Text } from '#lib/model/text.ts';
+import { formatInstant } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { NO_TITLES } from '#lib/model/titles.ts';
 import type { Titles } from '#lib/model/titles.ts';
@@ -9,7 +10,7 @@ import type { Titles } from '#lib/model/titles.ts';
 import type { TextDto } from './schema.ts';
 import { servicesOrNull } from './services.ts';
 
-export const iso = (at: Ms): string => new Date(at).toISOString();
+export const iso = formatInstant;
 export const isoOrNull = (at: Ms | null): string | null => (at === null ? null : iso(at));
 /** Text from another system, with invisible characters escaped. */
 export const visibleOrNull = (text: string | null): string | null => (text === null ? null : visible(text));

@@ -14,7 +14,7 @@ export type OpenApi = Record<string, unknown> & { readonly paths: Readonly<Recor
 const PATHS = 'paths:\n';
 
 /** The JSON Schema of what is sent (`input`) or returned (`output`). */
-export const jsonSchema = (schema: z.ZodType, io: 'input' | 'output' = 'output'): Record<string, unknown> => {
+const jsonSchema = (schema: z.ZodType, io: 'input' | 'output' = 'output'): Record<string, unknown> => {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: 'any' });
   return rest;
 };

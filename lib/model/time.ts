@@ -68,6 +68,14 @@ export const parseInstant = (text: string): Ms | null => {
   return Number.isNaN(at) ? null : at;
 };
 
+const FIRST_INSTANT: Ms = Date.parse('0000-01-01T00:00:00.000Z');
+/** The years of RFC 3339 have four digits. */
+export const LAST_INSTANT: Ms = Date.parse('9999-12-31T23:59:59.999Z');
+
+/** Writes a time in RFC 3339. One beyond its years becomes the nearest, so that a single stored time can't fail a whole list. */
+export const formatInstant = (at: Ms): string =>
+  new Date(at <= LAST_INSTANT ? Math.max(FIRST_INSTANT, at) : LAST_INSTANT).toISOString();
+
 /** Timers count in 32 bits, and fire at once after a longer delay than about 24.8 days. */
 export const MAX_TIMER_MS: Ms = 24 * 86_400_000;
 

@@ -55,10 +55,9 @@ const routeNames = async (client: Client): Promise<Name[]> => {
 
 const streamNames = async (root: string): Promise<Name[]> => {
   const schemas = await load<typeof import('#lib/status/schema.ts')>(root, 'lib/status/schema.ts');
-  const { jsonSchema } = await load<{ jsonSchema: typeof schemaOf }>(root, 'lib/http/openapi.ts');
   return [
-    ...under('snapshot', fieldsOf(jsonSchema(schemas.StreamSnapshotSchema))),
-    ...under('delta', fieldsOf(jsonSchema(schemas.StreamDeltaSchema))),
+    ...under('snapshot', fieldsOf(schemaOf(schemas.StreamSnapshotSchema))),
+    ...under('delta', fieldsOf(schemaOf(schemas.StreamDeltaSchema))),
   ];
 };
 

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
 import { httpKeys } from '#lib/config/http-keys.ts';
-import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
+import { positiveWait, wait } from '#lib/model/alerts/wait.ts';
+import { duration } from '#lib/model/yaml/duration-schema.ts';
 import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { localTimestamp } from '#lib/model/alerts/shift-schema.ts';
 import { parseInstant } from '#lib/model/time.ts';
@@ -32,11 +33,11 @@ const routeFields = z.strictObject({
   group_by: z.array(z.string().min(1)).optional(),
   /** Not in Alertmanager: the alerts of an incident are one group, and `group_by` applies to the others. */
   group_by_incident: flag.optional(),
-  group_wait: duration.optional(),
-  group_interval: positive.optional(),
-  repeat_interval: positive.optional(),
+  group_wait: wait.optional(),
+  group_interval: positiveWait.optional(),
+  repeat_interval: positiveWait.optional(),
   /** Not in Alertmanager: the receiver gets only alerts that nobody acknowledged within this time. */
-  escalate_after: duration.optional(),
+  escalate_after: wait.optional(),
   labels: inert.optional(),
   continue: flag.default(false),
   mute_time_intervals: z.array(z.string()).default([]),
@@ -124,7 +125,7 @@ export const notifyKeys = z.strictObject({
   receivers: z.array(receiverShape).default([]),
   global: z
     .looseObject({
-      resolve_timeout: positive.optional(),
+      resolve_timeout: positiveWait.optional(),
       http_config: httpShape.optional(),
       smtp_tls_config: httpKeys.tls_config,
     })

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Reading } from '#lib/config/reading.ts';
 import { inEnglish } from '#lib/messages/english.ts';
 import { RuleOverrideSchema } from '#lib/model/alerts/rule-override.ts';
-import { duration } from '#lib/model/yaml/duration-schema.ts';
+import { wait } from '#lib/model/alerts/wait.ts';
 
 import { BUILTIN_RULES } from '../rules/builtin-rules.ts';
 import { overridden, overrideProblem } from '../rules/overrides/overrides.ts';
@@ -19,7 +19,7 @@ export const overrideKeys = z.array(
     .strictObject({
       alert: z.string().describe('The name of a [built-in alert](alerts.md).'),
       clusters: clusters.describe('The clusters or jobs that it applies to. By default, all.'),
-      for: duration.optional().describe('How long the condition must hold.'),
+      for: wait.optional().describe('How long the condition must hold.'),
       threshold: z
         .union([z.string(), z.number()])
         .optional()

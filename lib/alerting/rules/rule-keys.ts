@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { MAX_WAIT_MS, WAIT_TOO_LONG } from '#lib/model/alerts/wait.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
 import type { YamlPath } from '#lib/model/yaml/place.ts';
@@ -12,10 +13,13 @@ const isNothing = (value: unknown): boolean => value === '' || value === '~' || 
 /** A duration in Prometheus's format, converted to milliseconds. */
 export const durationKey = z.string().transform((text, context) => {
   const ms = isNothing(text) ? 0 : parseDuration(text);
-  if (ms !== null) return ms;
+  if (ms !== null && ms <= MAX_WAIT_MS) return ms;
   context.addIssue({
     code: 'custom',
-    message: `not a valid duration string: "${text}"; write for example 15s, 1m30s or 500ms`,
+    message:
+      ms !== null
+        ? `the duration "${text}" ${WAIT_TOO_LONG}`
+        : `not a valid duration string: "${text}"; write for example 15s, 1m30s or 500ms`,
   });
   return z.NEVER;
 });

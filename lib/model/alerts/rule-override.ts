@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import type { Frozen } from '../frozen.ts';
+import { waitMs } from './wait.ts';
 
 export const MAX_OVERRIDES = 100;
 
@@ -12,7 +13,7 @@ export const RuleOverrideSchema = z.strictObject({
     .min(1, 'name a cluster, or leave this out')
     .max(1000)
     .optional(),
-  forMs: z.int().min(0).optional(),
+  forMs: waitMs.optional(),
   /** In the unit of the rule's expression. */
   threshold: z.number().optional(),
   severity: z.enum(['critical', 'warning', 'info']).optional(),

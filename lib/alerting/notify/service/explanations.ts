@@ -9,6 +9,7 @@ import { HOURS } from '#lib/model/alerts/rule-annotations.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Text } from '#lib/model/text.ts';
+import { formatInstant as iso } from '#lib/model/time.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
 import { routesOf } from '../addressing.ts';
@@ -68,8 +69,6 @@ export interface ExplanationsOptions {
   readonly silence: (id: string) => SilenceDraft | undefined;
   readonly suppressionOf: (alert: Matched, at: Ms) => Suppression;
 }
-
-const iso = (at: Ms): string => new Date(at).toISOString();
 
 const namesOf = (intervals: readonly TimeInterval[]): string =>
   [...new Set(intervals.map(({ name }) => name))].join(', ');

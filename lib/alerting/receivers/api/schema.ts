@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { instant, NameSchema } from '#lib/http/schema.ts';
+import { waitMs } from '#lib/model/alerts/wait.ts';
 import { localTimestamp, timeZone } from '#lib/model/alerts/shift-schema.ts';
 
 import { formShape } from '../receiver-type.ts';
@@ -20,11 +21,11 @@ const draftOf = (type: ReceiverType) =>
     groupBy: z.array(z.string().max(200)).max(100).default(['alertname']),
     /** Whether to send one message per incident. `groupBy` then applies only to alerts without an incident. */
     byIncident: z.boolean().default(false),
-    groupWaitMs: z.number().int().min(0).default(30_000),
-    groupIntervalMs: z.number().int().min(1000).default(300_000),
-    repeatIntervalMs: z.number().int().min(1000).default(14_400_000),
+    groupWaitMs: waitMs.default(30_000),
+    groupIntervalMs: waitMs.min(1000).default(300_000),
+    repeatIntervalMs: waitMs.min(1000).default(14_400_000),
     /** Only alerts that nobody acknowledged within this time are sent. */
-    escalateAfterMs: z.number().int().min(0).default(0),
+    escalateAfterMs: waitMs.default(0),
     sendResolved: z.boolean().default(true),
   });
 const [firstType, ...otherTypes] = RECEIVER_TYPES;

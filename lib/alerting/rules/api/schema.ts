@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
 import { MAX_OVERRIDES, RuleOverrideSchema, WrittenOverrideSchema } from '#lib/model/alerts/rule-override.ts';
+import { waitMs } from '#lib/model/alerts/wait.ts';
 import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 
 import { RULE_SOURCES, tooManyTexts } from '../rule.ts';
@@ -26,8 +27,8 @@ export const RuleDraftSchema = z.object({
   kind: z.enum(['alert', 'record']).default('alert'),
   name: NameSchema,
   expr: z.string().min(1).max(100_000),
-  forMs: z.number().int().min(0).default(0),
-  keepFiringForMs: z.number().int().min(0).default(0),
+  forMs: waitMs.default(0),
+  keepFiringForMs: waitMs.default(0),
   labels: sentLabels.default({}),
   annotations: sent(z.string()).default({}),
   enabled: z.boolean().default(true),
@@ -233,8 +234,8 @@ export const PreviewRequestSchema = z.object({
   kind: z.enum(['alert', 'record']).default('alert'),
   name: z.string().max(200).default(''),
   expr: z.string().min(1).max(100_000),
-  forMs: z.number().int().min(0).default(0),
-  keepFiringForMs: z.number().int().min(0).default(0),
+  forMs: waitMs.default(0),
+  keepFiringForMs: waitMs.default(0),
   labels: sentLabels.default({}),
   /** For the settings among them, such as the resolve condition. */
   annotations: sent(z.string()).default({}),

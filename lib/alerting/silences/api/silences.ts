@@ -14,6 +14,7 @@ import { TimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
 import { visible, visibleLabels } from '#lib/messages/visible.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
+import { LAST_INSTANT } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Version } from '#lib/storage/state/state-store.ts';
 
@@ -82,12 +83,19 @@ export const matchersOf = (texts: readonly string[]): LabelMatcher[] => {
  * The end that a request names as a time or as a duration; null: it names none.
  * @param from when the duration starts
  * @param field the name of the time in the request
- * @throws Problem if it names both
+ * @throws Problem if it names both, or an end that is no date
  */
 export const endOf = (end: Ms | undefined, forMs: Ms | undefined, from: Ms, field: string): Ms | null => {
-  if (forMs === undefined) return end ?? null;
-  if (end !== undefined) throw new Problem('bad-request', `give either ${field} or forMs, not both`, 'forMs');
-  return from + forMs;
+  if (end !== undefined && forMs !== undefined)
+    throw new Problem('bad-request', `give either ${field} or forMs, not both`, 'forMs');
+  const at = forMs === undefined ? end : from + forMs;
+  if (at !== undefined && at > LAST_INSTANT)
+    throw new Problem(
+      'bad-request',
+      'the end must be before the year 10000',
+      end === undefined ? 'forMs' : field,
+    );
+  return at ?? null;
 };
 
 const SpanSchema = z.object({ startsAt: TimeSchema.optional(), endsAt: TimeSchema.optional() });

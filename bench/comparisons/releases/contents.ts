@@ -296,7 +296,7 @@ const historyUntil = (at: string): Read[] => [
     'data result metric __name__ queue values',
   ],
   [`/api/events?to=${at}&order=oldest&limit=1000`, 'events id at severity'],
-  [`/api/clusters/kv?at=${at}`, 'verdict level leader node quorum needs quorumSize members state role'],
+  [`/api/clusters/kv?at=${at}`, 'verdict level leader node quorum quorumSize members state role'],
   [`/api/nodes?at=${at}&cluster=kv&state=down&sort=name`, 'nodes id state since'],
   [`/api/alerts?at=${at}&state=firing`, 'alerts id rule state since acknowledgement by'],
   [`/api/rules?at=${at}`, 'groups name rules'],

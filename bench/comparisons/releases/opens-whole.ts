@@ -24,6 +24,10 @@ const RETENTION = 'retention: { time: 100y }, traces: { time: 100y }, logs: { ti
 
 const client = createClient((line, body) => send(line, { body }));
 
+/** A release was asked, and has answered, by the names of its time. */
+const withCurrentNames = (json: string): string =>
+  json.replaceAll('"needs":', '"quorumSize":').replaceAll(/"(\/api\/)?channels":/g, '"$1receivers":');
+
 /** Makes a data folder of `data.tar.gz` or `backup.gz`. */
 const unpack = async (file: string, folder: string): Promise<void> => {
   await mkdir(folder);
@@ -76,7 +80,9 @@ const assertLetIn = async ({
  * @param database the URL of the PostgreSQL database for the state
  */
 export const assertOpensWhole = async (t: TestContext, file: string, database?: string): Promise<void> => {
-  const stored = JSON.parse(readFileSync(path.join(file, '../stored.json'), 'utf8')) as Stored; // by record.ts
+  const stored = JSON.parse(
+    withCurrentNames(readFileSync(path.join(file, '../stored.json'), 'utf8')),
+  ) as Stored; // by record.ts
   await using cleanup = new AsyncDisposableStack();
   const work = await mkdtemp(path.join(tmpdir(), 'quorate-upgrade-'));
   cleanup.defer(() => rm(work, { recursive: true, maxRetries: 5 }));

@@ -73,6 +73,7 @@ test('the threshold of a share is read as in the file, and keeps its meaning whe
     ] as const
   ).entries())
     assert.deepEqual((await read(RuleSchema, line, put(written, index + 1))).overrides, [{ threshold }]);
+  await read(RuleSchema, line, { body: { overrides: [] }, version: 5 });
 });
 
 test('a threshold, severity and receiver apply to one cluster until the rule is reset', async () => {

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { z } from 'zod';
 
 import type { WebhookPayload } from '../notify/payload.ts';
+import { ReceiverDraftSchema } from './api/schema.ts';
 import { receiverTypeOf } from './registry.ts';
 import { firing } from './testdata/vendor.ts';
 
@@ -54,4 +55,9 @@ test('an unknown severity isn’t made quiet', () => {
 test('the user’s own priority wins', () => {
   const own = { severity: 'info', priority: '1' };
   assert.deepEqual(prioritiesOf(['critical'], own).slice(0, 3), ['info', '1', 1]);
+});
+
+test('an on-call service that is added through the API gets one page for each incident', () => {
+  assert.equal(ReceiverDraftSchema.parse({ name: 'a', kind: 'opsgenie', api_key: 'k' }).byIncident, true);
+  assert.equal(ReceiverDraftSchema.parse({ name: 'a', url: ADDRESS }).byIncident, false);
 });

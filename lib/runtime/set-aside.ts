@@ -5,9 +5,9 @@ const inodeOf = (file: string): bigint | undefined =>
   statSync(file, { bigint: true, throwIfNoEntry: false })?.ino;
 
 /** Where a damaged file is kept: `….damaged`, or `….damaged-2` and so on if that has an earlier one. */
-export const asideOf = (file: string, suffix = 'damaged'): string => {
+export const asideOf = (file: string): string => {
   for (let number = 1; ; number += 1) {
-    const aside = `${file}.${suffix}${number === 1 ? '' : `-${number}`}`;
+    const aside = `${file}.damaged${number === 1 ? '' : `-${number}`}`;
     const taken = inodeOf(aside);
     if (taken === undefined || taken === inodeOf(file)) return aside;
   }

@@ -1,13 +1,5 @@
 import assert from 'node:assert/strict';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
@@ -64,7 +56,7 @@ test('a use during a removal doesn’t bring the object back', async () => {
   assert.deepEqual([words.all(), await stored()], [[], []]);
 });
 
-test('a former file is used on a full disk, kept, and imported once even if it wasn’t renamed', async () => {
+test('a former file is used on a full disk, kept, and imported once even if it wasn’t deleted', async () => {
   const { folder, disk, start, stored } = newFolder();
   const former = path.join(folder, 'words.json');
   writeFileSync(former, '["kept","revoked"]');
@@ -73,8 +65,18 @@ test('a former file is used on a full disk, kept, and imported once even if it w
   disk.isFull = false;
   const { objects, words } = await start();
   await objects.change(() => words.remove('r'));
-  renameSync(`${former}.imported`, former);
-  assert.deepEqual([await stored(), readdirSync(folder)], [['kept'], ['objects.db', 'words.json.imported']]);
+  assert.deepEqual(readdirSync(folder), ['objects.db']);
+  writeFileSync(former, '["kept","revoked"]');
+  assert.deepEqual([await stored(), readdirSync(folder)], [['kept'], ['objects.db']]);
+});
+
+test('the copies that earlier releases kept of an imported file are deleted, unless its objects are lost', async () => {
+  const { folder, stored } = newFolder();
+  const copies = ['words.json.imported', 'words.json.imported-2'];
+  for (const copy of copies) writeFileSync(path.join(folder, copy), '["secret"]');
+  assert.deepEqual([await stored(), readdirSync(folder)], [[], copies]);
+  writeFileSync(path.join(folder, 'words.json'), '["secret"]');
+  assert.deepEqual([await stored(), readdirSync(folder)], [['secret'], ['objects.db']]);
 });
 
 test('a changed or invalid row costs only itself, and is reported', async (t) => {

@@ -1,4 +1,4 @@
-import { existsSync, renameSync } from 'node:fs';
+import { globSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 
@@ -9,7 +9,6 @@ import { messageOf } from '#lib/model/message-of.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { readJsonFile } from '#lib/runtime/json-file.ts';
-import { asideOf } from '#lib/runtime/set-aside.ts';
 import { reportDamage, writeFailed } from '#lib/runtime/troubles.ts';
 
 import { Collection } from './collection.ts';
@@ -41,7 +40,7 @@ export class Objects {
   readonly #unsaved = new Map<string, ObjectEdit>();
   /** Whether some of them shouldn't wait for the next change. */
   #isDue = false;
-  /** Imported files that still have their name. */
+  /** Imported files, which are deleted after the next commit. */
   readonly #formerFiles = new Set<string>();
   #staged: StagedEdit[] | null = null;
   #queue: Promise<unknown> = Promise.resolve();
@@ -151,7 +150,8 @@ export class Objects {
 
   /**
    * Takes over a JSON file of format 1, if there is one. Its objects are stored together with a record of the import, so
-   * that it never happens twice. Then the file is renamed.
+   * that it never happens twice. Then the file is deleted, because its secrets would outlive their objects. So are the
+   * copies `NAME.imported` that earlier releases kept.
    * @param take puts the content into collections
    */
   importFile<T>(
@@ -161,7 +161,7 @@ export class Objects {
     options?: { isAllOrNothing: boolean },
   ): void {
     const file = path.join(this.#folder, name);
-    if (this.#rows === null || !existsSync(file)) return;
+    if (this.#rows === null) return;
     if (this.#imported.get(name) === undefined) {
       const content = readJsonFile(file, schema, options);
       if (content === null) return;
@@ -170,7 +170,8 @@ export class Objects {
         this.#imported.put(name);
       });
     }
-    this.#formerFiles.add(file);
+    for (const found of globSync([name, `${name}.imported`, `${name}.imported-*`], { cwd: this.#folder }))
+      this.#formerFiles.add(path.join(this.#folder, found));
   }
 
   /** Stores what is due. @throws with code `unavailable` */
@@ -246,11 +247,12 @@ export class Objects {
   #retire(file: string): void {
     this.#formerFiles.delete(file);
     try {
-      const aside = asideOf(file, 'imported');
-      renameSync(file, aside);
-      console.log(`quorate: ${OBJECTS_FILE} has replaced ${file}, which is kept as ${aside}`);
+      rmSync(file);
+      console.log(`quorate: ${file} was deleted, because ${OBJECTS_FILE} has replaced it`);
     } catch (cause) {
-      console.warn(`quorate: ${file} is no longer used, but can’t be renamed: ${messageOf(cause)}`);
+      console.warn(
+        `quorate: ${file} is no longer used, and may contain secrets, but can’t be deleted: ${messageOf(cause)}`,
+      );
     }
   }
 }

@@ -1,5 +1,5 @@
 import { Login } from '#components/accounts/login.tsx';
-import { readProvider, readReader } from '#lib/pages/page.ts';
+import { readIsLoginForProxies, readProvider, readReader } from '#lib/pages/page.ts';
 
 interface Props {
   readonly searchParams: Promise<Readonly<Record<string, string | readonly string[] | undefined>>>;
@@ -7,12 +7,14 @@ interface Props {
 
 export default async function LoginPage({ searchParams }: Props) {
   const { to, failed } = await searchParams;
+  const { accounts, user } = await readReader();
   return (
     <Login
       provider={await readProvider()}
       wanted={typeof to === 'string' ? to : null}
       failed={failed === undefined ? null : String(failed)}
-      hasSession={(await readReader()).user !== null}
+      hasSession={user !== null}
+      isBecauseOfProxy={accounts && (await readIsLoginForProxies())}
     />
   );
 }

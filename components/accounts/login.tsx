@@ -63,9 +63,18 @@ interface Options {
   /** How the login at the provider has just failed; null: it hasn't. */
   readonly failed: string | null;
   readonly hasSession: boolean;
+  /** Whether the reader would need no login without the proxy. */
+  readonly isBecauseOfProxy: boolean;
 }
 
-const PasswordForm = ({ provider, wanted, failed, hasSession, to }: Options & { readonly to: string }) => {
+const PasswordForm = ({
+  provider,
+  wanted,
+  failed,
+  hasSession,
+  isBecauseOfProxy,
+  to,
+}: Options & { readonly to: string }) => {
   // The user may log in from another tab. Who opens this page with a session and no destination wants another account.
   const isWaiting = !hasSession || failed === 'lost' || (wanted !== null && failed === null);
   useJson(isWaiting ? address('/api/session') : null, {
@@ -89,6 +98,7 @@ const PasswordForm = ({ provider, wanted, failed, hasSession, to }: Options & { 
   return (
     <form ref={ref} className="grid gap-4" onSubmit={submit}>
       <h1 className="verdict">{t('accounts.log-in')}</h1>
+      {isBecauseOfProxy && <p className="text-ink-2">{t('accounts.proxy-note')}</p>}
       {provider !== null && (
         <>
           <a

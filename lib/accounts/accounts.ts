@@ -1,4 +1,4 @@
-import { LOCAL, ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
+import { LOCAL, needsLogin, ROLE_PERMISSIONS } from '#lib/model/rights/principal.ts';
 import type { LoginSettings, Principal } from '#lib/model/rights/principal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Objects } from '#lib/storage/objects.ts';
@@ -26,6 +26,8 @@ export interface Credentials {
   readonly session: string | null;
   /** The header `Authorization`. */
   readonly authorization: string | null;
+  /** Whether it has come through a proxy; absent: no. */
+  readonly isForwarded?: boolean;
 }
 
 const BEARER = /^bearer +(\S+)$/i;
@@ -39,13 +41,22 @@ const tokenIn = (authorization: string): string => {
   return text.slice(text.indexOf(':') + 1);
 };
 
-/** The users, sessions and API tokens of a data folder. */
-export const openAccounts = (objects: Objects, now: () => Ms, settings: () => AccountSettings) => {
+/**
+ * The users, sessions and API tokens of a data folder.
+ * @param onForwarded is called at the first request that needs a login only because a proxy has forwarded it
+ */
+export const openAccounts = (
+  objects: Objects,
+  now: () => Ms,
+  settings: () => AccountSettings,
+  onForwarded: () => void = () => undefined,
+) => {
   const store = new Store(objects, now);
   const users = createUsers(store, now);
   const reporters = openReporterTokens(objects, now);
   /** The sample cluster's, valid until Quorate stops. */
   const ownToken = newSecret();
+  let hasSeenProxy = false;
 
   const tokenPrincipal = (secret: string): Principal | null => {
     const hash = hashSecret(secret);
@@ -83,6 +94,8 @@ export const openAccounts = (objects: Objects, now: () => Ms, settings: () => Ac
   };
   return {
     settings,
+    /** Whether anybody has to log in, as far as is known. */
+    isInUse: (): boolean => needsLogin(settings(), hasSeenProxy),
     users,
     sessions: createSessions(store, now),
     tokens: createTokens(store, now),
@@ -95,16 +108,20 @@ export const openAccounts = (objects: Objects, now: () => Ms, settings: () => Ac
      * Who makes a request.
      * @returns null if it has an API token that isn't valid. An expired session makes it anonymous
      */
-    authenticate: ({ session, authorization }: Credentials): Principal | null => {
+    authenticate: ({ session, authorization, isForwarded = false }: Credentials): Principal | null => {
       const reporter = authorization === null ? undefined : reporters.holderOf(tokenIn(authorization));
       if (reporter !== undefined)
         return { ...anonymous(false), kind: 'token', name: reporter.name, reportsAs: reporter.kind };
-      const { isRequired, isAnonymousReader } = settings();
-      if (!isRequired) return LOCAL;
+      const login = settings();
+      if (!needsLogin(login, isForwarded)) return LOCAL;
+      if (!login.isRequired && !hasSeenProxy) {
+        hasSeenProxy = true;
+        onForwarded();
+      }
       const byToken = authorization === null ? null : tokenPrincipal(tokenIn(authorization));
       const principal = byToken ?? (session === null ? null : sessionPrincipal(session));
       if (principal !== null) return principal;
-      return authorization === null ? anonymous(isAnonymousReader) : null;
+      return authorization === null ? anonymous(login.isAnonymousReader) : null;
     },
   };
 };

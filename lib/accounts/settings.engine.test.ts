@@ -37,7 +37,7 @@ test('it doesn’t start without accounts where others reach it, and says what t
   assert.equal(accountSettings(config, start).isRequired, true);
 });
 
-test('it warns if everybody could come through a reverse proxy without logging in', () => {
+test('it warns if people come through a reverse proxy, and the configuration doesn’t say who asks for the login', () => {
   const warning = (text: string, listen = '127.0.0.1:9320'): string | null =>
     proxyWarning(configOf(text), { listen, isInsecure: false });
   const proxied = 'self: { external_url: "https://quorate.example" }';
@@ -55,7 +55,7 @@ test('the link is printed once, as soon as accounts are needed, with the address
   let isRequired = false;
   const announce = createAnnouncement(
     {
-      settings: () => ({ isRequired, isAnonymousReader: false, tokens: [] }),
+      isInUse: () => isRequired,
       users: { firstInvitation: () => 'secret' },
     },
     '0.0.0.0:9320',

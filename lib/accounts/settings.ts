@@ -19,13 +19,27 @@ export interface Start {
   readonly isInsecure: boolean;
 }
 
-/** Accounts are needed if other machines can reach Quorate. The configuration can require them on this machine, too. */
-export const accountSettings = ({ auth }: WithAuth, start: Start): AccountSettings => ({
-  isRequired: (!isLoopbackListen(start.listen) && !start.isInsecure) || auth.accounts === true,
-  isAnonymousReader: auth.anonymousReading,
-  tokens: auth.tokens,
-  trustedProxies: auth.trustedProxies,
-});
+/** Whether the operator has chosen that nobody logs in, wherever they come from. */
+export const isOpenToAll = ({ auth }: WithAuth, { listen, isInsecure }: Start): boolean =>
+  isInsecure ? auth.accounts !== true : auth.accounts === false && isLoopbackListen(listen);
+
+/** Whether other machines are known to reach Quorate, directly or through a reverse proxy. */
+export const isReachedByOthers = ({ self }: Pick<CommonConfig, 'self'>, { listen }: Start): boolean =>
+  !isLoopbackListen(listen) ||
+  (self.externalUrl !== null && !isLoopbackListen(`${new URL(self.externalUrl).hostname}:0`));
+
+/** Whoever isn't on this machine needs an account. The configuration can require one here, too. */
+export const accountSettings = (config: WithAuth, start: Start): AccountSettings => {
+  const { auth } = config;
+  const isRequired = (!isLoopbackListen(start.listen) && !start.isInsecure) || auth.accounts === true;
+  return {
+    isRequired,
+    isRequiredIfForwarded: !isRequired && !isOpenToAll(config, start),
+    isAnonymousReader: auth.anonymousReading,
+    tokens: auth.tokens,
+    trustedProxies: auth.trustedProxies,
+  };
+};
 
 /** A warning if the address turns accounts on, and so `embed.allow_unsigned` off. The file alone doesn't show that. */
 export const unsignedWarnings = (
@@ -42,20 +56,11 @@ export const accountsProblem = ({ auth }: WithAuth, start: Start): string | null
     ? `other machines can reach ${start.listen}, but the configuration has auth.accounts: false. Remove this key, so that people log in; or listen on 127.0.0.1; or add --insecure, if everybody who reaches it may change everything`
     : null;
 
-/**
- * A warning if people come through a reverse proxy on this machine, which makes all requests look local; null: there is
- * none, or the configuration says who asks for the login.
- */
-export const proxyWarning = (
-  { auth, self }: WithAuth & Pick<CommonConfig, 'self'>,
-  { listen, isInsecure }: Start,
-): string | null => {
-  const { externalUrl } = self;
-  const isDecided = auth.accounts !== null || isInsecure || !isLoopbackListen(listen);
-  if (isDecided || externalUrl === null || isLoopbackListen(`${new URL(externalUrl).hostname}:0`))
-    return null;
-  return `everybody who opens ${externalUrl} can change everything, unless the reverse proxy asks them to log in. Add auth: { accounts: true } to the configuration, so that they log in here; or accounts: false, if the proxy does it`;
-};
+/** A warning if people come through a reverse proxy on this machine, and the configuration doesn't say who asks for the login. */
+export const proxyWarning = (config: WithAuth & Pick<CommonConfig, 'self'>, start: Start): string | null =>
+  accountSettings(config, start).isRequiredIfForwarded === true && isReachedByOthers(config, start)
+    ? `people who open ${config.self.externalUrl} must log in, as long as the reverse proxy sets X-Forwarded-For or passes on Host. Add auth: { accounts: true } to the configuration, so that nothing depends on that; or accounts: false, if the proxy asks for the login`
+    : null;
 
 /** An address that other machines can open. */
 export const reachable = (listen: string): string => {
@@ -71,14 +76,14 @@ export const reachable = (listen: string): string => {
  */
 export const createAnnouncement = (
   {
-    settings,
+    isInUse,
     users,
-  }: Pick<Accounts, 'settings'> & { readonly users: Pick<Accounts['users'], 'firstInvitation'> },
+  }: Pick<Accounts, 'isInUse'> & { readonly users: Pick<Accounts['users'], 'firstInvitation'> },
   listen: string,
 ): ((externalUrl: string | null) => void) => {
   let isPrinted = false;
   return (externalUrl) => {
-    const secret = isPrinted || !settings().isRequired ? null : users.firstInvitation();
+    const secret = isPrinted || !isInUse() ? null : users.firstInvitation();
     if (secret === null) return;
     isPrinted = true;
     const url = (externalUrl ?? reachable(listen) + BASE_PATH).replace(/\/$/, '');

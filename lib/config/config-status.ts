@@ -4,8 +4,10 @@ import type { Ms } from '#lib/model/time.ts';
 /** A heartbeat job that accepts pushes. */
 export interface PushJob {
   readonly name: string;
-  /** SHA-256 of the token that senders must use, in hexadecimal. Null if no token is needed. */
+  /** SHA-256 of the token that senders must use, in hexadecimal. Null if it has none. */
   readonly tokenHash: string | null;
+  /** Who may push without a token, besides this machine: addresses and CIDRs. */
+  readonly trusted: readonly string[] | 'everybody';
 }
 
 /** What the API can read of the configuration. */
@@ -14,6 +16,7 @@ export interface ConfigStatus extends LoadStatus {
   readonly configured: boolean;
   readonly externalUrl: string | null;
   readonly pushJobs: readonly PushJob[];
+  readonly trustedProxies: readonly string[];
   readonly allowedOrigins: readonly string[];
   /** Whether their pages may read the data of embeds without a token. */
   readonly allowUnsigned: boolean;

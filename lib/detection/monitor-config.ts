@@ -105,8 +105,10 @@ export interface HeartbeatJob extends Vantage, Dependent {
   readonly push: {
     readonly intervalMs: Ms;
     readonly closed: boolean;
-    /** SHA-256 of the senders' token, in hexadecimal; null: no token is required. */
+    /** SHA-256 of the senders' token, in hexadecimal; null: it has none. */
     readonly tokenHash: string | null;
+    /** The addresses and CIDRs that may push without a token; absent: none. */
+    readonly trustedNetworks?: readonly string[];
   } | null;
   readonly groups: readonly TargetGroup[];
   /** Leaves out nodes that are monitored already, as members of a cluster or by another job. Absent: false. */

@@ -200,7 +200,11 @@ export const startEngine = async (
     start: START,
     sites: () => sites.review(),
     senderCheck: {
-      refusalOf: (authorization) => senderRefusal(accounts.authenticate({ session: null, authorization })),
+      refusalOf: (authorization, isForwarded) =>
+        senderRefusal(
+          accounts.authenticate({ session: null, authorization, isForwarded }),
+          accounts.settings(),
+        ),
     },
     onRestart: (name, error) => {
       metrics.restarted(name);
@@ -262,8 +266,11 @@ export const startEngine = async (
     cache: openTargetCache(folder),
     rejectedRuleFiles: () => services.data.rejectedRuleFiles(stopping.signal),
   });
-  const accounts = openAccounts(objects, systemClock.wall, () =>
-    accountSettings(configManager.current(), START),
+  const accounts = openAccounts(
+    objects,
+    systemClock.wall,
+    () => accountSettings(configManager.current(), START),
+    () => announce(configManager.current().self.externalUrl),
   );
   const sites = openSites({
     objects,
@@ -360,7 +367,7 @@ export const startEngine = async (
     isTelemetryUnused: threads.isTelemetryUnused,
     troubles: dataFolder.troubles,
     confirmClock: dataFolder.clockGuard.confirm,
-    config: () => configStatusOf(configManager, current(), { listen: LISTEN, dataFolder: folder }),
+    config: () => configStatusOf(configManager, current(), START, folder),
     externalUrl: () => configManager.current().self.externalUrl,
     externalLabels: () => configManager.current().externalLabels,
     configText: configManager.text,

@@ -1,6 +1,7 @@
 import path from 'node:path';
 
 import type { SenderRefusal } from '#lib/accounts/principal.ts';
+import { needsLogin } from '#lib/model/rights/principal.ts';
 import { accountSettings } from '#lib/accounts/settings.ts';
 import type { Start } from '#lib/accounts/settings.ts';
 import { createReplicaReader } from '#lib/ingest/stores/replica-reader.ts';
@@ -44,7 +45,7 @@ export interface TelemetryOptions {
 /** What the main thread, which has the API tokens and the aliases, serves to `telemetry`. */
 export interface MainForTelemetry {
   /** Why a sender with this `Authorization` header may not send data; null: it may. */
-  refusalOf(authorization: string | null): SenderRefusal | null;
+  refusalOf(authorization: string | null, isForwarded: boolean): SenderRefusal | null;
   /** Calls `readOwn` on the other replicas. */
   readReplicas(method: string, args: readonly unknown[]): Promise<ReplicaAnswers>;
   readonly assignAlias: Aliases['assign'];
@@ -112,8 +113,8 @@ export const createTelemetry = (
   const push = createPushReceiver([...traces.routes, ...logs.routes]);
   const sources = createPushListeners(push.receive, {
     isInsecure: options.start.isInsecure,
-    needsToken: () => accountSettings(config, options.start).isRequired,
-    refusalOf: (authorization) => main().refusalOf(authorization),
+    needsToken: (isForwarded) => needsLogin(accountSettings(config, options.start), isForwarded),
+    refusalOf: (authorization, isForwarded) => main().refusalOf(authorization, isForwarded),
   });
   let isReady = false;
   let opening: Promise<unknown> = Promise.resolve();

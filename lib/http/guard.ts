@@ -6,7 +6,6 @@ import type { RequestOutline } from './request.ts';
 import type { ProblemDto } from './schema.ts';
 
 const LOOPBACK = /^(localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?$/i;
-/** An IP address instead of a name. */
 const ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|\[[\da-f:.]+\])(?::\d+)?$/i;
 const SAFE = new Set(['GET', 'HEAD', 'OPTIONS']);
 const EMBED_DATA = /^\/embed\/[^/]+\/data$/;
@@ -20,6 +19,9 @@ interface Rejection {
 
 /** Whether the `Host` header is a loopback name. Protects against DNS rebinding. */
 export const isLoopbackHost = (host: string): boolean => LOOPBACK.test(host);
+
+/** Whether it is an IP address, which can't be made to lead elsewhere. */
+export const isAddressHost = (host: string): boolean => ADDRESS.test(host);
 
 /**
  * Whether a browser sent the request for another site's page. `Sec-Fetch-Site` (Fetch Metadata) is the best signal,
@@ -57,10 +59,10 @@ const isOpenToForeigners = (request: RequestOutline): boolean => {
 
 /**
  * Whether accounts prevent DNS rebinding, so that Quorate may have any name: a page at a name that leads here has no
- * session. Where everybody may read, only addresses are accepted, because they can't be made to lead elsewhere.
+ * session. Where everybody may read, only addresses are accepted.
  */
 const mayHaveAnyName = (host: string, accounts: LoginSettings | null): boolean =>
-  accounts?.isRequired === true && (!accounts.isAnonymousReader || ADDRESS.test(host));
+  accounts?.isRequired === true && (!accounts.isAnonymousReader || isAddressHost(host));
 
 /**
  * Rejects requests of other sites' pages, which may neither read nor change anything. The request's host must be ours (a

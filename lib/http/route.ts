@@ -17,6 +17,7 @@ import { parseQuery } from './query.ts';
 import type { Parameters, Parsed } from './query.ts';
 import { bodyOf, langOf, queryOf, requireJson, versionOf } from './request.ts';
 import type { RequestOutline } from './request.ts';
+import { currentPeer } from './server.ts';
 import { servicesOrNull } from './services.ts';
 import { writeShared } from './shared-body.ts';
 import type { SharedBody } from './shared-body.ts';
@@ -215,7 +216,12 @@ export const route = <
       if (definition.isBatched === true)
         return respond(() => batched(request, () => answer(request, params, [])));
       if (access !== 'push') return respond(() => answer(request, params, []), status);
-      const jobs = pushAccess(request, servicesOrNull()?.config() ?? { pushJobs: [], externalUrl: null });
+      const { kind, permissions } = principal();
+      const jobs = pushAccess(
+        request,
+        { peer: currentPeer(), mayIngest: kind === 'token' && permissions.includes('ingest') },
+        servicesOrNull()?.config() ?? { pushJobs: [], externalUrl: null, trustedProxies: [] },
+      );
       if (!('status' in jobs)) return respond(() => answer(request, params, jobs), status);
       const headers = { 'cache-control': 'no-store', 'www-authenticate': 'Bearer' };
       return Response.json(jobs.body, { status: jobs.status, headers });

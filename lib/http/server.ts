@@ -7,6 +7,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { closeIfScarce, limitConnections } from '#lib/runtime/file-reserve.ts';
 import { perProcess } from '#lib/runtime/per-process.ts';
 
+import { markForwarded } from './forwarded.ts';
+
 const HEADERS_TIMEOUT_MS: Ms = 15_000;
 /** For a whole request with its body: 4 MiB, the largest body that a handler reads, at 1 Mbit/s. */
 const REQUEST_TIMEOUT_MS: Ms = 40_000;
@@ -27,7 +29,8 @@ const FORBIDDEN_METHODS = new Set(['CONNECT', 'TRACE', 'TRACK']);
 const responses = perProcess('http-response', new AsyncLocalStorage<ServerResponse>());
 
 /**
- * Limits the resources that slow and idle clients can hold, and provides each request's `ServerResponse`.
+ * Limits the resources that slow and idle clients can hold, marks forwarded requests, and provides each
+ * request's `ServerResponse`.
  * @param stalledMs limit for connections without progress; a handler may set its own with `setTimeout`
  */
 export const superviseHttpServer = (server: Server, stalledMs = STALLED_MS): void => {
@@ -36,6 +39,7 @@ export const superviseHttpServer = (server: Server, stalledMs = STALLED_MS): voi
   limitConnections(server, MAX_CONNECTIONS);
   server.prependListener('request', (request, response) => {
     if (FORBIDDEN_METHODS.has(request.method ?? '')) request.method = 'UNKNOWN';
+    markForwarded(request);
     response.setTimeout(stalledMs);
     closeIfScarce(response);
     responses.enterWith(response);
@@ -54,6 +58,7 @@ export const acceptWebSockets = (
 ): void => {
   server.on('upgrade', (request, socket, head) => {
     if (!isOurs(request)) return;
+    markForwarded(request);
     const response = new ServerResponse(request);
     response.assignSocket(request.socket);
     responses.run(response, () => accept(request, socket, head));
@@ -68,10 +73,13 @@ const fromReplicas = perProcess('http-from-replicas', new WeakSet<IncomingMessag
 /** Notes that another replica has passed a request on, so that the last entry of its `X-Forwarded-For` is true. */
 export const trustSender = (request: IncomingMessage): void => void fromReplicas.add(request);
 
-/** The other end of the current request's connection. Another replica counts as this machine, which is a trusted proxy. */
+/**
+ * The other end of the current request's connection. Another replica counts as this machine, which is a trusted proxy,
+ * and so does a call without a connection.
+ */
 export const currentPeer = (): string => {
   const request = currentResponse()?.req;
-  return request !== undefined && fromReplicas.has(request)
+  return request === undefined || fromReplicas.has(request)
     ? '127.0.0.1'
-    : (request?.socket.remoteAddress ?? '');
+    : (request.socket.remoteAddress ?? '');
 };

@@ -43,6 +43,12 @@ export const readReader = async (): Promise<SessionDto> => {
   return server().sessionOf(server().authenticate(request));
 };
 
+/** Whether people log in only if they come through a proxy, which the operator may not expect. */
+export const readIsLoginForProxies = async (): Promise<boolean> => {
+  await connection();
+  return engineOrNull()?.accounts.settings().isRequiredIfForwarded === true;
+};
+
 /** The name of the OpenID provider; null: there is none. */
 export const readProvider = async (): Promise<string | null> => {
   await connection();

@@ -10,10 +10,10 @@ import { logStorageKeys } from '#lib/logs/config/storage.ts';
 import { metricKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorageKeys } from '#lib/metrics/config/storage.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
+import { subnet } from '#lib/config/subnet.ts';
 import { hostPort } from '#lib/model/targets/host-port.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { replicaUrl } from '#lib/replicas/config/replica-url.ts';
-import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 import { hubKeys } from '#lib/sites/config/keys.ts';
 import { postgresKeys } from '#lib/storage/postgres/config.ts';
 import { hostKeys } from '#lib/titles/config/keys.ts';
@@ -35,13 +35,7 @@ export const rootKeys = z.strictObject({
       logs: logStorageKeys.optional(),
     })
     .nullish(),
-  unblocked_addresses: z
-    .array(
-      z.string().refine((text) => parseSubnet(text) !== null, {
-        error: 'is not an IP address or CIDR; write for example 169.254.7.7 or 169.254.0.0/16',
-      }),
-    )
-    .nullish(),
+  unblocked_addresses: z.array(subnet).nullish(),
   kubernetes: kubernetesKeys.nullish(),
   hub: hubKeys.nullish(),
   auth: authKeys.nullish(),

@@ -264,20 +264,23 @@ embed: { allowed_origins: ["https://wiki.example"] }
     reload: async () => undefined,
     follow: () => undefined,
   };
-  const { pushJobs, ...status } = configStatusOf(manager, added, {
-    listen: '0.0.0.0:9320',
-    dataFolder: '/data',
-  });
+  const { pushJobs, ...status } = configStatusOf(
+    manager,
+    added,
+    { listen: '0.0.0.0:9320', isInsecure: false },
+    '/data',
+  );
   assert.deepEqual(status, {
     ...manager.status(),
     warnings: [
       'q.yml:1:1: old',
-      'heartbeat job open takes pushes from anybody who reaches 0.0.0.0:9320; give its push a token_file',
+      'heartbeat job open takes pushes from other machines only with an API token; give its push a token_file or trusted_networks',
     ],
     configured: true,
     externalUrl: 'https://quorate.example',
     allowedOrigins: ['https://wiki.example'],
     allowUnsigned: false,
+    trustedProxies: [],
     alertmanagers: [],
     scrapeJobs: added.scrapes.map(({ name }) => name).toSorted(),
     retention: added.storage,
@@ -294,7 +297,7 @@ embed: { allowed_origins: ["https://wiki.example"] }
     ],
   );
   assert.equal(
-    configStatusOf(manager, load(''), { listen: '127.0.0.1:9320', dataFolder: '/data' }).configured,
+    configStatusOf(manager, load(''), { listen: '127.0.0.1:9320', isInsecure: false }, '/data').configured,
     false,
   );
 });

@@ -9,7 +9,7 @@ import { currentResponse } from '#lib/http/server.ts';
 import { servicesOrNull } from '#lib/http/services.ts';
 import type { Permission, Principal } from '#lib/model/rights/principal.ts';
 
-import { anonymous } from '../principal.ts';
+import { anonymous, loginNeeded } from '../principal.ts';
 import { authenticate } from './authenticate.ts';
 import type { AccountServices } from './services.ts';
 
@@ -45,8 +45,8 @@ const refusalOf = (
   // These routes check the sender themselves.
   if (access === 'open' || access === 'push' || access === 'embed') return null;
   // Nobody can be identified yet, and the engine may start before the whole body has arrived.
-  if (servicesOrNull<AccountServices>() === null)
-    return new Problem('not-ready', 'the engine is not running yet');
+  const login = servicesOrNull<AccountServices>()?.accounts.settings();
+  if (login === undefined) return new Problem('not-ready', 'the engine is not running yet');
   if (principal?.reportsAs !== undefined)
     return principal.reportsAs === access
       ? null
@@ -59,7 +59,10 @@ const refusalOf = (
   if (principal === null)
     return new Problem(
       'unauthorized',
-      'this API token isn’t valid: it is unknown, revoked or has expired. If it is the password of a proxy, let the proxy remove it',
+      loginNeeded(
+        login,
+        'this API token isn’t valid: it is unknown, revoked or has expired. If it is the password of a proxy, let the proxy remove it',
+      ),
     );
   if (access === 'user' && (principal.kind === 'user' || principal.kind === 'local')) return null;
   if (principal.cluster !== null && !isAbout(principal.cluster, route, params, request))
@@ -75,7 +78,10 @@ const refusalOf = (
       ? null
       : new Problem('forbidden', `${clusterEditorText(principal)}; this needs an editor of all clusters`);
   if (principal.kind === 'anonymous')
-    return new Problem('login-needed', 'log in, or send an API token as "Authorization: Bearer TOKEN"');
+    return new Problem(
+      'login-needed',
+      loginNeeded(login, 'log in, or send an API token as "Authorization: Bearer TOKEN"'),
+    );
   return new Problem(
     'forbidden',
     needed === 'user'

@@ -3,6 +3,7 @@ import 'server-only';
 import { stringify } from 'yaml';
 
 import { isLoopbackListen } from '#lib/config/listen.ts';
+import { clientAddress } from '#lib/http/client-address.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
@@ -12,7 +13,6 @@ import { BASE_PATH, withBasePath } from '#lib/model/base-path.ts';
 import type { Principal } from '#lib/model/rights/principal.ts';
 
 import type { Accounts } from '../accounts.ts';
-import { clientAddress } from '../client-address.ts';
 import type { ExternalUser, Identity } from '../oidc/claims.ts';
 import type { Client } from '../sessions.ts';
 import type { User } from '../store.ts';
@@ -24,10 +24,11 @@ import type { AccountServices } from './services.ts';
 /** As long as the longest session. The server decides when a session ends. */
 export const COOKIE_S = 30 * 86_400;
 
-/** @throws Problem `not-enabled` while nobody needs an account: accounts made then would be valid later */
+/** @throws Problem `not-enabled` if the sender needs no account: those that they made would be valid later */
 export const accounts = (): Accounts => {
   const found = live().accounts;
-  if (found.settings().isRequired) return found;
+  const { kind, reportsAs } = principal();
+  if (found.settings().isRequired || (kind !== 'local' && reportsAs === undefined)) return found;
   throw new Problem(
     'not-enabled',
     'nobody needs an account here; auth.accounts: true in quorate.yml turns accounts on',
@@ -70,7 +71,7 @@ export const withCookie = ({ headers, url }: Request, secret: string | null, bod
 
 /** Records a new session. */
 export const recordLogin = (request: Request, secret: string): void => {
-  const user = live().accounts.authenticate({ session: secret, authorization: null });
+  const user = live().accounts.authenticate({ session: secret, authorization: null, isForwarded: true });
   live().audit.record({
     at: Date.now(),
     actor: user?.name ?? '',
@@ -135,9 +136,10 @@ export const sessionOf = (reader: Principal | null): SessionDto => {
   const engine = servicesOrNull<AccountServices>();
   if (engine === null) return { accounts: false, isExposed: false, user: null };
   const { settings, users } = engine.accounts;
-  if (!settings().isRequired) {
+  if (reader?.kind === 'local') {
     const { listen, externalUrl } = engine.config();
-    return { accounts: false, isExposed: !isLoopbackListen(listen) || externalUrl !== null, user: null };
+    const isReached = !isLoopbackListen(listen) || externalUrl !== null;
+    return { accounts: false, isExposed: isReached && settings().isRequiredIfForwarded !== true, user: null };
   }
   const user = reader?.user == null ? null : users.get(reader.user);
   return {

@@ -1,4 +1,5 @@
 import { isBrowser } from '#lib/http/browser.ts';
+import { isForwarded } from '#lib/http/forwarded.ts';
 import { perEngine, servicesOrNull } from '#lib/http/services.ts';
 import { LOCAL } from '#lib/model/rights/principal.ts';
 import type { Principal } from '#lib/model/rights/principal.ts';
@@ -33,11 +34,12 @@ export const authenticate = ({ headers }: { readonly headers: Pick<Headers, 'get
   const engine = servicesOrNull<AccountServices>();
   if (engine === null) return LOCAL;
   const cookies = headers.get('cookie') ?? '';
+  const way = { isForwarded: isForwarded(headers) };
   // Our pages send no token, so a browser's invalid one is its login at a proxy.
   const by = (session: string | null): Principal | null =>
-    engine.accounts.authenticate({ session, authorization: headers.get('authorization') }) ??
+    engine.accounts.authenticate({ ...way, session, authorization: headers.get('authorization') }) ??
     (session !== null || isBrowser(headers)
-      ? engine.accounts.authenticate({ session, authorization: null })
+      ? engine.accounts.authenticate({ ...way, session, authorization: null })
       : null);
   const principal = by(cookieIn(cookies, cookieName(engine)));
   if (principal !== null && principal.kind !== 'anonymous') return principal;

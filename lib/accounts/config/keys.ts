@@ -4,11 +4,11 @@ import { z } from 'zod';
 
 import type { AccessReader } from '#lib/config/access.ts';
 import { transportKeys, transportOf } from '#lib/config/http-keys.ts';
+import { subnet } from '#lib/config/subnet.ts';
 import { ROLES, SCOPES } from '#lib/model/rights/role.ts';
 import type { Role, Scope } from '#lib/model/rights/role.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
-import { parseSubnet } from '#lib/runtime/network/blocked-addresses.ts';
 
 const text = z.string().min(1);
 const names = z.array(text).default([]);
@@ -19,13 +19,7 @@ export const authKeys = z.strictObject({
   accounts: flag.optional(),
   anonymous_reading: flag.default(false),
   /** Reverse proxies on other machines, whose `X-Forwarded-For` says who the client is. */
-  trusted_proxies: z
-    .array(
-      z.string().refine((value) => parseSubnet(value) !== null, {
-        error: 'is not an IP address or CIDR; write for example 10.0.0.7 or 10.0.0.0/24',
-      }),
-    )
-    .default([]),
+  trusted_proxies: z.array(subnet).default([]),
   /** API tokens for programs that are set up together with Quorate. */
   tokens: z
     .array(
@@ -125,7 +119,7 @@ export interface GivenToken {
 }
 
 export interface AuthConfig {
-  /** Whether people need an account; null: only if other machines can reach Quorate. */
+  /** Whether people need an account; null: only those who come from another machine or through a proxy. */
   readonly accounts: boolean | null;
   /** Whether everybody who reaches Quorate may read. */
   readonly anonymousReading: boolean;

@@ -129,8 +129,8 @@ test('without accounts, nobody behind a reverse proxy gets a backup', async () =
     method: 'POST',
     headers: { 'x-forwarded-for': '10.0.0.7' },
   });
-  assert.equal(response.status, 403);
-  assert.match(await response.text(), /only on the machine that runs Quorate/);
+  assert.equal(response.status, 401);
+  assert.match(await response.text(), /came through a proxy/);
 });
 
 test('a running instance refuses a backup that ends early, and goes on', async () => {

@@ -179,7 +179,18 @@ const pushConfig = (
   if (push === undefined) return null;
   const token = access.token(push, ['heartbeats', index, 'push']);
   const tokenHash = token === null ? null : createHash('sha256').update(token).digest('hex');
-  return { intervalMs: push.interval, closed: push.closed, tokenHash };
+  const { trusted_networks: trustedNetworks } = push;
+  if (token !== null && trustedNetworks !== undefined)
+    access.report(
+      ['heartbeats', index, 'push', 'trusted_networks'],
+      'a job with a token takes no heartbeats without it; remove trusted_networks or the token',
+    );
+  return {
+    intervalMs: push.interval,
+    closed: push.closed,
+    tokenHash,
+    ...(trustedNetworks !== undefined && { trustedNetworks }),
+  };
 };
 
 const timeLimitsOf = ({

@@ -1,3 +1,4 @@
+import { subnet } from '#lib/config/subnet.ts';
 import { z } from 'zod';
 
 import { accessKeys } from '#lib/config/access.ts';
@@ -104,6 +105,10 @@ const heartbeatKeys = z.strictObject({
         .optional()
         .describe('The token itself, usually as `!env NAME`, in place of `token_file`.'),
       token_file: z.string().min(1).optional(),
+      trusted_networks: z
+        .array(subnet)
+        .optional()
+        .describe('Addresses and CIDRs of other machines that may push without a token.'),
     })
     .optional(),
   ...sources,

@@ -16,7 +16,7 @@ const quorate = await startQuorate({ config: SELF });
 after(() => quorate.stop());
 
 const keyFor = (panel: string): string => `frame=${frameKey(live(), panel, new URLSearchParams())}`;
-const PROXIED = { 'x-forwarded-for': '192.0.2.1' };
+const PROXIED = { via: '1.1 proxy', 'x-forwarded-for': '192.0.2.1' };
 const SENDERS: Readonly<Record<string, readonly [headers: Record<string, string>, query?: string]>> = {
   local: [{}],
   proxied: [PROXIED],
@@ -71,8 +71,10 @@ test('only a single site can be allowed', async () => {
 
 for (const [what, config, readers] of [
   ['by default', '', 'local'],
-  ['with allowed origins', `embed: { allowed_origins: ["${WIKI}"] }`, 'local proxied named frame'],
-  ['with allow_unsigned', OPENED, 'local proxied named wiki frame'],
+  ['with allowed origins', `embed: { allowed_origins: ["${WIKI}"] }`, 'local frame'],
+  ['with allow_unsigned', OPENED, 'local wiki frame'],
+  ['with accounts turned off', 'auth: { accounts: false }', 'local'],
+  ['with both', `${OPENED}\nauth: { accounts: false }`, 'local proxied named wiki frame'],
   ['with accounts', `${OPENED}\nauth: { accounts: true }`, ''],
 ] as const)
   test(`who reads an embed without a token ${what}`, async () => {
@@ -82,7 +84,11 @@ for (const [what, config, readers] of [
     for (const [sender, [headers, query = '']] of Object.entries(SENDERS)) {
       const response = await send(`GET /embed/overview/data?${query}`, { headers });
       if (response.ok) admitted.push(sender);
-      else assert.match(`${response.status} ${await response.text()}`, /^403 .*embed\.allow_unsigned/);
+      else
+        assert.match(
+          `${response.status} ${await response.text()}`,
+          /^403 .*(?:embed\.allow_unsigned|behind a proxy)/,
+        );
     }
     assert.equal(admitted.join(' '), readers);
     const page = embedPageStatus(live(), new URL('http://localhost/embed/overview'), new Headers(PROXIED));

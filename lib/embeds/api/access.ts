@@ -1,8 +1,10 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
+import { isLoopbackAddress } from '#lib/http/client-address.ts';
+import { isForwarded } from '#lib/http/forwarded.ts';
 import { EMBED_PAGE, isOwnOrigin, mayReadEmbed } from '#lib/http/framing.ts';
-import { isLoopbackHost } from '#lib/http/guard.ts';
 import type { RequestOutline } from '#lib/http/request.ts';
+import { needsLogin } from '#lib/model/rights/principal.ts';
 
 import type { EmbedServices } from './services.ts';
 import { embedContent, hasValidToken } from './token.ts';
@@ -14,6 +16,7 @@ export type EmbedRefusal =
   | 'invalid-token'
   | 'refused'
   | 'unsigned-accounts'
+  | 'unsigned-proxy'
   | 'unsigned-dashboard'
   | 'unsigned';
 
@@ -44,10 +47,9 @@ const hasFrameKey = (engine: EmbedServices, panel: string, query: URLSearchParam
   return sent.length === expected.length && timingSafeEqual(sent, expected);
 };
 
-const LOOPBACK_CLIENT = /^(?:::1|(?:::ffff:)?127(?:\.\d+){3})$/;
-
+/** Next.js puts the other end of the connection into `X-Forwarded-For`. */
 const isFromThisMachine = (headers: RequestHeaders): boolean =>
-  isLoopbackHost(headers.get('host') ?? '') && LOOPBACK_CLIENT.test(headers.get('x-forwarded-for') ?? '::1');
+  !isForwarded(headers) && isLoopbackAddress(headers.get('x-forwarded-for') ?? '::1');
 
 /** Why the page of a panel may not be opened; null: it may. `framingHeaders` controls who may frame it. */
 export const pageRefusal = (
@@ -57,7 +59,9 @@ export const pageRefusal = (
   headers: RequestHeaders,
 ): EmbedRefusal | null => {
   if (!isUnsigned(query)) return hasValidToken(engine.embeds, panel, query) ? null : 'invalid-token';
-  if (engine.accounts.settings().isRequired) return 'unsigned-accounts';
+  const login = engine.accounts.settings();
+  if (needsLogin(login, isForwarded(headers)))
+    return login.isRequired ? 'unsigned-accounts' : 'unsigned-proxy';
   // It may show logs, and its variables become part of its queries.
   if (panel === 'dashboard') return 'unsigned-dashboard';
   const { allowedOrigins, allowUnsigned } = engine.config();

@@ -329,7 +329,8 @@ export const engine: Engine = {
     warnings: [],
     configured: false,
     externalUrl: null,
-    pushJobs: [{ name: 'edge', tokenHash: null }],
+    pushJobs: [{ name: 'edge', tokenHash: null, trusted: [] }],
+    trustedProxies: [],
     allowedOrigins: [],
     allowUnsigned: false,
     alertmanagers: [],
@@ -440,6 +441,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
   audit: { record: () => undefined, read: async () => [change], close: async () => undefined },
   accounts: {
     settings: () => ({ isRequired: true, isAnonymousReader: false, tokens: [] }),
+    isInUse: () => true,
     authenticate: ({ authorization }) => ({
       ...(authorization === 'site' || authorization === 'observer' ? { reportsAs: authorization } : {}),
       kind: 'user',

@@ -6,6 +6,8 @@ import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from 
 import type { Readable } from 'node:stream';
 
 import type { SenderRefusal } from '#lib/accounts/principal.ts';
+import { hasPassedProxy } from '#lib/http/forwarded.ts';
+import type { Arrival } from '#lib/http/forwarded.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
@@ -43,14 +45,15 @@ type Receive = (request: PushRequest) => Promise<PushResponse>;
 export interface PushAccess {
   /** Whether other machines may push without a token (`--insecure`). */
   readonly isInsecure: boolean;
-  needsToken(): boolean;
+  /** @param isForwarded whether the sender comes through a proxy */
+  needsToken(isForwarded: boolean): boolean;
   /** Why a sender with this `Authorization` header may not push; null: it may. */
-  refusalOf(authorization: string | null): Promise<SenderRefusal | null>;
+  refusalOf(authorization: string | null, isForwarded: boolean): Promise<SenderRefusal | null>;
 }
 
 /** What a listener does with a request: `check` comes first, before the body is read. */
 interface Intake {
-  readonly check: (headers: IncomingHttpHeaders) => Promise<SenderRefusal | null>;
+  readonly check: (request: Arrival) => Promise<SenderRefusal | null>;
   readonly receive: Receive;
 }
 
@@ -80,7 +83,7 @@ const respondByHttp =
       outgoing.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
       return;
     }
-    const refusal = await check(incoming.headers);
+    const refusal = await check(incoming);
     if (refusal !== null) {
       const challenge = refusal.status === 401 ? { 'www-authenticate': 'Bearer' } : {};
       outgoing.writeHead(refusal.status, { 'content-type': 'text/plain; charset=utf-8', ...challenge });
@@ -136,7 +139,7 @@ const respondByGrpc =
     stream.on('error', () => undefined); // the sender has gone
     const path = RPCS[headers[':path']?.toString() ?? ''];
     if (path === undefined) return failCall(stream, 404, 'unknown method');
-    const refusal = await check(headers);
+    const refusal = await check({ headers });
     if (refusal !== null) return failCall(stream, refusal.status, refusal.message);
     const response = await readPush(partsOf(stream), 0, async (frame) => {
       const type = { 'content-type': 'application/x-protobuf' };
@@ -226,11 +229,16 @@ type Source = Pick<SourceStatus, 'protocol' | 'address'> & {
 export const createPushListeners = (receive: Receive, access: PushAccess): PushListeners => {
   const intake: Intake = {
     receive,
-    check: async ({ authorization = null }) =>
-      access.needsToken() ? access.refusalOf(authorization).catch(() => UNCHECKED) : null,
+    check: async (request) => {
+      const isForwarded = hasPassedProxy(request);
+      if (!access.needsToken(isForwarded)) return null;
+      return access.refusalOf(request.headers.authorization ?? null, isForwarded).catch(() => UNCHECKED);
+    },
   };
   const mayListen = (protocol: Protocol, address: HostPort): boolean =>
-    access.isInsecure || LOOPBACK.test(hostOf(address)) || (protocol !== 'syslog' && access.needsToken());
+    access.isInsecure ||
+    LOOPBACK.test(hostOf(address)) ||
+    (protocol !== 'syslog' && access.needsToken(false));
   const known = new Map<string, Source>();
   const failed = new Set<string>();
 

@@ -40,7 +40,14 @@ export const LOCAL: Principal = {
 
 /** Who has to log in. */
 export interface LoginSettings {
+  /** Whether everybody has to. */
   readonly isRequired: boolean;
+  /** Whether only those have to who come through a proxy. */
+  readonly isRequiredIfForwarded?: boolean;
   /** Whether everybody who reaches Quorate may read. */
   readonly isAnonymousReader: boolean;
 }
+
+/** Whether a request must show who sends it. */
+export const needsLogin = (settings: LoginSettings, isForwarded: boolean): boolean =>
+  settings.isRequired || (isForwarded && settings.isRequiredIfForwarded === true);

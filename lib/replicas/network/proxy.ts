@@ -2,6 +2,7 @@ import type { ClientRequest, IncomingHttpHeaders, IncomingMessage, ServerRespons
 import { pipeline } from 'node:stream';
 import type { Duplex } from 'node:stream';
 
+import { isLoopbackAddress } from '#lib/http/client-address.ts';
 import { retryHeaders } from '#lib/http/problem.ts';
 
 import type { PeerAddress, PeerClient } from './peer-client.ts';
@@ -33,9 +34,12 @@ const pass = (
     headers: {
       ...endToEnd(headers),
       ...more,
-      'x-forwarded-for': [headers['x-forwarded-for'] ?? [], socket.remoteAddress ?? 'unknown']
-        .flat()
-        .join(', '),
+      // To the leader, a replica is this machine. The header would turn a local request into a forwarded one.
+      ...(!isLoopbackAddress(socket.remoteAddress ?? '') && {
+        'x-forwarded-for': [headers['x-forwarded-for'] ?? [], socket.remoteAddress ?? 'unknown']
+          .flat()
+          .join(', '),
+      }),
     },
   });
 

@@ -4,15 +4,20 @@ import { useSWRConfig } from 'swr';
 import { Choice } from '#components/marks/choice.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
+import { useJson } from '#components/shell/read.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
+import type { SnippetsDto } from '#lib/embeds/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
 import { messageOf } from '#lib/model/message-of.ts';
-import { request } from '#lib/view/client/http.ts';
+import { getJson, request } from '#lib/view/client/http.ts';
 import { embedSnippet, SNIPPET_FORMATS } from '#lib/view/format/embed-snippet.ts';
 import type { EmbedChoice, SnippetFormat } from '#lib/view/format/embed-snippet.ts';
 
 import { useMayEmbed } from './use-may-embed.ts';
+
+const opens = ({ embeds }: SnippetsDto, id: string | undefined): boolean =>
+  embeds.some((snippet) => snippet.id === id && !snippet.isExpired);
 
 /** What to paste. It is created when it is first copied, since a snippet stays valid and listed until it is revoked. */
 export const SnippetHtml = ({
@@ -31,7 +36,7 @@ export const SnippetHtml = ({
   const t = useTranslations();
   const reader = useLang();
   const { mutate } = useSWRConfig();
-  const [created, setCreated] = useState<{ content: string; path: string } | null>(null);
+  const [created, setCreated] = useState<{ content: string; id: string; path: string } | null>(null);
   const [failure, setFailure] = useState<{ content: string; message: string } | null>(null);
   const [wanted, setFormat] = useState<SnippetFormat>('html');
   const formats = SNIPPET_FORMATS.filter(
@@ -42,14 +47,20 @@ export const SnippetHtml = ({
   const mayCreate = useMayEmbed()(choice);
   const { panel, cluster, node, query, dashboard, variables, range, at, days } = choice;
   const content = JSON.stringify([panel, cluster, node, query, dashboard, variables, range, at, days]);
-  const html = created?.content === content ? embedSnippet(format, base + created.path, choice, size) : null;
+  const known = useJson(address('/api/embeds')).data;
+  const current = created?.content === content ? created : null;
+  const html =
+    current !== null && (known === undefined || opens(known, current.id))
+      ? embedSnippet(format, base + current.path, choice, size)
+      : null;
   const create = async (): Promise<string | null> => {
     if (allowSite !== null && !(await allowSite())) return null;
-    if (html !== null) return html;
     try {
-      const { path } = await request('post /api/embeds', { lang: reader, body: choice });
-      setCreated({ content, path });
-      void mutate(address('/api/embeds'));
+      // Somebody else may have revoked it a moment ago.
+      if (html !== null && opens(await getJson(address('/api/embeds')), current?.id)) return html;
+      const { id, path } = await request('post /api/embeds', { lang: reader, body: choice });
+      await mutate(address('/api/embeds'));
+      setCreated({ content, id, path });
       return embedSnippet(format, base + path, choice, size);
     } catch (cause) {
       setFailure({ content, message: messageOf(cause) });
@@ -68,7 +79,7 @@ export const SnippetHtml = ({
           />
           <CopyButton
             text={html}
-            prepare={html === null || allowSite !== null ? create : undefined}
+            prepare={create}
             label={allowSite === null ? undefined : t('embed.allow-copy')}
             className="primary min-w-28 justify-center"
           />

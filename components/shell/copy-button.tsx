@@ -55,7 +55,7 @@ export const CopyButton = ({
     if (await copy(ready, button)) setCopied(ready);
     else toast.error(t('ui.copy-refused'));
   };
-  const isCopied = prepare === undefined && text !== null && copied === text;
+  const isCopied = label === undefined && text !== null && copied === text;
   const Icon = isCopied ? Check : Copy;
   return (
     <Button

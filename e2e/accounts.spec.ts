@@ -6,6 +6,7 @@ import type { Product } from '#bench/harness/product.ts';
 
 import { seriousFaultsOf } from './accessibility.ts';
 import { openPage, untilAlive } from './open-page.ts';
+import { saveScreenshot } from './screenshot.ts';
 
 const PASSWORD = 'correct horse battery';
 
@@ -126,4 +127,70 @@ test('a logout doesn’t lead back to its page, even if a background read notice
   await expect(await page.request.fetch(await logout)).toBeOK();
   await page.waitForURL(/\/login/);
   expect(page.url()).toBe(`${product.url}/login`);
+});
+
+test('removing an administrator lists what stops, and a token that is taken over gets a new secret', async ({
+  page,
+  browser,
+}) => {
+  const { url } = product;
+  await logIn(page, url);
+  const invited = await page.request.post(`${url}/api/users`, {
+    data: { name: 'Cy', role: 'administrator' },
+  });
+  const other = await browser.newContext();
+  await accept(await other.newPage(), (await invited.json()).link, null);
+  const make = async (path: string, data: object) => (await other.request.post(url + path, { data })).json();
+  const deploy = await make('/api/tokens', { name: 'deploy', scope: 'write', days: null });
+  const laptop = await make('/api/tokens', { name: 'laptop', scope: 'administer', days: null });
+  await make('/api/embeds', { panel: 'overview' });
+  await make('/api/watchdogs', { name: 'nightly backup', periodMs: 86_400_000 });
+  await other.close();
+  const statusWith = async (token: string | null) =>
+    (await fetch(`${url}/api/clusters`, { headers: { authorization: `Bearer ${token}` } })).status;
+
+  await openPage(page, `${url}/settings/accounts`);
+  const dialog = page.getByRole('dialog');
+  await page.getByLabel('Role Cy').selectOption('editor');
+  await expect(dialog.locator('[data-grant]')).toHaveText([/API token laptop/]);
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByLabel('Role Cy')).toHaveValue('administrator');
+
+  await page.getByRole('button', { name: 'Remove Cy' }).click();
+  await expect(dialog.locator('[data-grant]')).toHaveCount(4);
+  await dialog.getByRole('button', { name: 'Take over deploy' }).click();
+  const renewed = await dialog.getByRole('status', { name: 'deploy' }).textContent();
+  expect([await statusWith(deploy.token), await statusWith(laptop.token)]).toEqual([401, 200]);
+  await saveScreenshot(page, 'remove-account');
+  await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
+  await expect(page.locator('[data-account=Cy]')).toHaveCount(0);
+  expect([await statusWith(renewed), await statusWith(laptop.token)]).toEqual([200, 401]);
+
+  const review = page.getByRole('region', { name: 'Tokens and links to review' });
+  await expect(review.locator('[data-grant]')).toHaveCount(3);
+  await expect(page.locator('[data-token=laptop]')).toContainText('stopped');
+  expect(await seriousFaultsOf(page, 'main')).toEqual([]);
+  await saveScreenshot(page, 'review-tokens');
+  await review.getByRole('button', { name: 'Revoke laptop' }).click();
+  await expect(page.locator('[data-token=laptop]')).toHaveCount(0);
+});
+
+test('Copy makes a new snippet once the last one is revoked, here or by somebody else', async ({ page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await logIn(page, product.url);
+  await openPage(page, `${product.url}/embeds`);
+  const copy = async (before: string): Promise<string> => {
+    await page.getByRole('button', { name: /^Cop(?:y|ied)$/ }).click();
+    const copied = async () =>
+      /token=(\w+)/.exec(await page.evaluate(() => navigator.clipboard.readText()))?.[1];
+    await expect.poll(async () => (await copied()) ?? before).not.toBe(before);
+    return (await copied()) ?? '';
+  };
+  const first = await copy('');
+  await page.locator(`[data-snippet="${first}"]`).getByRole('button').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
+  await expect(page.getByTestId('snippet')).toHaveCount(0);
+  const second = await copy(first);
+  await page.request.delete(`${product.url}/api/embeds/${second}`);
+  await expect(page.locator(`[data-snippet="${await copy(second)}"]`)).toBeVisible();
 });

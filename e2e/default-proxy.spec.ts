@@ -41,7 +41,9 @@ for (const [name, settings] of [
       await expect(page.getByText('You came through a proxy')).toBeVisible();
       await saveScreenshot(page, 'login-behind-proxy');
 
-      await page.goto(await eventually('the link', async () => /http\S+login#\S+/.exec(product.log())?.[0]));
+      await page.goto(
+        await eventually('the link', async () => /http\S+login#\S+/.exec(product.output())?.[0]),
+      );
       await expect(page.getByRole('heading', { name: 'Create the first account' })).toBeVisible();
       await page.getByLabel('Name').fill('ada');
       await page.getByLabel('New password').fill('correct horse battery');

@@ -8,6 +8,7 @@ import { useTranslations } from '#components/translations.tsx';
 import { logOut } from '#lib/view/client/http.ts';
 
 import { LoginLink } from './login-link.tsx';
+import { OrphanedGrants } from './orphaned-grants.tsx';
 import { Passkeys } from './passkeys.tsx';
 import { PasswordChange } from './password-change.tsx';
 import { useReader } from './reader.tsx';
@@ -67,6 +68,7 @@ export const AccountSettings = () => {
       </p>
       {user.role === 'administrator' && (
         <>
+          <OrphanedGrants />
           <Users />
           <Tokens />
         </>

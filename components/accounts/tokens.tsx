@@ -16,6 +16,7 @@ import { request } from '#lib/view/client/http.ts';
 
 import { EditorOfField } from './editor-of.tsx';
 import { NameField } from './name-field.tsx';
+import { useRefreshGrants } from './orphaned-grants.tsx';
 import { ShownOnce } from './shown-once.tsx';
 
 const DAYS = [30, 90, 365] as const;
@@ -100,8 +101,9 @@ export const Tokens = () => {
   const { since } = useTimes();
   const { data, error, mutate } = useJson(address('/api/tokens'));
   const [created, setCreated] = useState<string | null>(null);
+  const refresh = useRefreshGrants();
   const revoke = (token: string): void => {
-    request('delete /api/tokens/{token}', { token }).then(() => mutate(), showFailure);
+    request('delete /api/tokens/{token}', { token }).then(refresh, showFailure);
   };
   return (
     <section className="mb-8">
@@ -134,7 +136,18 @@ export const Tokens = () => {
             action="accounts.revoke"
           >
             {data.tokens.map(
-              ({ id, name, scope, cluster, editorOf, createdBy, expiresAt, isExpired, lastUsedAt }) => (
+              ({
+                id,
+                name,
+                scope,
+                cluster,
+                editorOf,
+                createdBy,
+                expiresAt,
+                isExpired,
+                isStopped,
+                lastUsedAt,
+              }) => (
                 <tr key={id ?? `file ${name}`} data-token={name}>
                   <td>
                     {name} {id === null && <span className="tag">{t('ui.receiver.from-file')}</span>}
@@ -149,9 +162,9 @@ export const Tokens = () => {
                     )}
                   </td>
                   <td className="wide text-ink-2">{createdBy}</td>
-                  <td className={`num ${isExpired ? 'text-down-ink' : 'text-ink-2'}`}>
-                    {isExpired
-                      ? t('accounts.expired')
+                  <td className={`num ${isExpired || isStopped ? 'text-down-ink' : 'text-ink-2'}`}>
+                    {isExpired || isStopped
+                      ? t(isExpired ? 'accounts.expired' : 'accounts.stopped')
                       : expiresAt === null
                         ? t('accounts.never')
                         : expiresAt.slice(0, 10)}

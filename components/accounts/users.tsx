@@ -15,6 +15,8 @@ import type { Role } from '#lib/model/rights/role.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { EditorOfButton, EditorOfField } from './editor-of.tsx';
+import { applyRights, LossOfRights, readLoss } from './loss-of-rights.tsx';
+import type { Loss, NewRights } from './loss-of-rights.tsx';
 import { NameField } from './name-field.tsx';
 import { ShownOnce } from './shown-once.tsx';
 
@@ -80,10 +82,12 @@ const UserRow = ({
   user,
   onChange,
   onInvited,
+  onLoss,
 }: {
   user: UserDto;
   onChange: () => void;
   onInvited: (invited: Invited) => void;
+  onLoss: (loss: Loss) => void;
 }) => {
   const t = useTranslations();
   const { since } = useTimes();
@@ -92,6 +96,11 @@ const UserRow = ({
   const invite = async (): Promise<void> => {
     const { link } = await request('post /api/users/{user}/invitation', { user: id });
     onInvited({ name, link });
+  };
+  const give = async (rights: NewRights): Promise<void> => {
+    const loss = await readLoss(user, rights);
+    if (rights === null || loss.grants.length > 0) onLoss(loss);
+    else await applyRights(user, rights);
   };
   return (
     <tr data-account={name}>
@@ -103,7 +112,7 @@ const UserRow = ({
         <RoleSelect
           aria-label={`${t('accounts.role')} ${name}`}
           value={role}
-          onChange={(next) => changed(request('put /api/users/{user}', { user: id, body: { role: next } }))}
+          onChange={(next) => changed(give({ role: next, editorOf: [] }))}
         />
       </td>
       <td>
@@ -111,9 +120,7 @@ const UserRow = ({
           <EditorOfButton
             label={`${t('accounts.editor-of')} ${name}`}
             value={editorOf}
-            onChange={(next) =>
-              changed(request('put /api/users/{user}', { user: id, body: { role, editorOf: [...next] } }))
-            }
+            onChange={(next) => changed(give({ role, editorOf: [...next] }))}
           />
         ) : (
           <span className="text-ink-3">{t('ui.all-clusters')}</span>
@@ -133,10 +140,7 @@ const UserRow = ({
               {t('accounts.new-link')}
             </Button>
           )}
-          <Button
-            aria-label={`${t('ui.watch.remove')} ${name}`}
-            onClick={() => changed(request('delete /api/users/{user}', { user: id }))}
-          >
+          <Button aria-label={`${t('ui.watch.remove')} ${name}`} onClick={() => changed(give(null))}>
             {t('ui.watch.remove')}
           </Button>
         </span>
@@ -150,6 +154,7 @@ export const Users = () => {
   const t = useTranslations();
   const { data, error, mutate } = useJson(address('/api/users'));
   const [invited, setInvited] = useState<Invited | null>(null);
+  const [loss, setLoss] = useState<Loss | null>(null);
   const refresh = (): void => void mutate();
   return (
     <section className="mb-8">
@@ -184,9 +189,18 @@ export const Users = () => {
           action="accounts.new-link"
         >
           {data.users.map((user) => (
-            <UserRow key={user.id} user={user} onChange={refresh} onInvited={setInvited} />
+            <UserRow key={user.id} user={user} onChange={refresh} onInvited={setInvited} onLoss={setLoss} />
           ))}
         </Table>
+      )}
+      {loss !== null && (
+        <LossOfRights
+          loss={loss}
+          onClose={() => {
+            setLoss(null);
+            refresh();
+          }}
+        />
       )}
     </section>
   );

@@ -105,7 +105,8 @@ export const SnippetList = () => {
         action="embed.revoke"
       >
         {snippets.map((snippet) => {
-          const { id, panel, query, range, at, createdAt, expiresAt, isExpired, lastUsedAt } = snippet;
+          const { id, panel, query, range, at, createdAt, expiresAt, isExpired, isStopped, lastUsedAt } =
+            snippet;
           const subject = subjectOf(snippet);
           const outdated = (snippet.outdatedVariables ?? []).map((name) => `$${name}`).join(', ');
           return (
@@ -128,8 +129,10 @@ export const SnippetList = () => {
               </td>
               <td className="wide font-mono text-12">{id}…</td>
               <td className="wide num text-ink-2">{ago(createdAt)}</td>
-              <td className={`num ${isExpired ? 'text-down-ink' : 'text-ink-2'}`}>
-                {isExpired ? t('accounts.expired') : (expiresAt?.slice(0, 10) ?? t('accounts.never'))}
+              <td className={`num ${isExpired || isStopped ? 'text-down-ink' : 'text-ink-2'}`}>
+                {isExpired || isStopped
+                  ? t(isExpired ? 'accounts.expired' : 'accounts.stopped')
+                  : (expiresAt?.slice(0, 10) ?? t('accounts.never'))}
               </td>
               <td className="wide num text-ink-2">
                 {lastUsedAt === null ? t('embed.never-used') : ago(lastUsedAt)}

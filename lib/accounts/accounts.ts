@@ -4,13 +4,14 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 
 import type { GivenToken } from './config/keys.ts';
+import { createGrants } from './grants.ts';
 import { createPasskeys } from './passkeys.ts';
 import { anonymous, SCOPE_PERMISSIONS } from './principal.ts';
 import { openReporterTokens } from './reporter-tokens.ts';
 import { createSessions } from './sessions.ts';
 import { hashSecret, newSecret, Store } from './store.ts';
-import { createTokens } from './tokens.ts';
-import { createUsers } from './users.ts';
+import { createTokens, tokenGrants } from './tokens.ts';
+import { createUsers, invitationGrants } from './users.ts';
 
 /** Whether people need an account, as configured. */
 export interface AccountSettings extends LoginSettings {
@@ -54,6 +55,8 @@ export const openAccounts = (
   const store = new Store(objects, now);
   const users = createUsers(store, now);
   const reporters = openReporterTokens(objects, now);
+  const grants = createGrants(store, () => settings().tokens.map(({ name }) => name));
+  grants.include(() => [...tokenGrants(store), ...invitationGrants(store), ...reporters.grants()]);
   /** The sample cluster's, valid until Quorate stops. */
   const ownToken = newSecret();
   let hasSeenProxy = false;
@@ -98,7 +101,8 @@ export const openAccounts = (
     isInUse: (): boolean => needsLogin(settings(), hasSeenProxy),
     users,
     sessions: createSessions(store, now),
-    tokens: createTokens(store, now),
+    tokens: createTokens(store, grants, now),
+    grants,
     passkeys: createPasskeys(store, now),
     reporters,
     ownToken,

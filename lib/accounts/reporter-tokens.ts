@@ -4,6 +4,8 @@ import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Objects } from '#lib/storage/objects.ts';
 
+import { ownershipFields } from './ownership.ts';
+import type { Grant, Maker } from './ownership.ts';
 import { hashSecret, newSecret } from './store.ts';
 
 const reporterRecord = z.object({
@@ -11,6 +13,7 @@ const reporterRecord = z.object({
   name: z.string(),
   hash: z.string(),
   createdBy: z.string(),
+  ...ownershipFields,
   createdAt: z.number(),
 });
 /** Another instance that may report to this one. */
@@ -44,6 +47,16 @@ export const openReporterTokens = (objects: Objects, now: () => Ms) => {
     /** Oldest first. */
     list,
     get,
+    grants: (): Grant[] =>
+      reporters.all().map((reporter) => ({
+        kind: reporter.kind,
+        id: reporter.name,
+        name: reporter.name,
+        record: reporter,
+        needs: () => ({ permission: 'administer' }),
+        assign: (owner) => reporters.put({ ...reporter, owner }),
+        stop: (owner) => void issue({ ...reporter, owner, isStopped: true }),
+      })),
     /** Whose token this is. */
     holderOf: (secret: string): Reporter | undefined => {
       const all = reporters.all();
@@ -53,14 +66,16 @@ export const openReporterTokens = (objects: Objects, now: () => Ms) => {
       return index.get(hashSecret(secret));
     },
     /** @returns the token @throws with code `conflict` or `too-large` */
-    create: objects.transaction((kind: ReporterKind, name: string, createdBy: string): string => {
+    create: objects.transaction((kind: ReporterKind, name: string, maker: Maker): string => {
       if (get(kind, name) !== undefined) throw refusal('conflict', `the ${kind} "${name}" exists already`);
       if (list(kind).length >= MAX_PER_KIND)
         throw refusal('too-large', `there are ${MAX_PER_KIND} ${kind}s already; remove those that are gone`);
-      return issue({ kind, name, createdBy, createdAt: now() });
+      return issue({ kind, name, ...maker, createdAt: now() });
     }),
     /** Revokes a token and returns its successor. @throws with code `not-found` */
-    replace: objects.transaction((kind: ReporterKind, name: string): string => issue(existing(kind, name))),
+    replace: objects.transaction((kind: ReporterKind, name: string, maker: Maker): string =>
+      issue({ ...existing(kind, name), ...maker, isStopped: false }),
+    ),
     /** @throws with code `not-found` */
     revoke: objects.transaction((kind: ReporterKind, name: string): void =>
       reporters.remove(idOf(existing(kind, name))),

@@ -1,4 +1,5 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 
 import { z } from 'zod';
 
@@ -7,6 +8,8 @@ import type { Ms } from '#lib/model/time.ts';
 import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import type { Collection } from '#lib/storage/collection.ts';
 import type { Objects } from '#lib/storage/objects.ts';
+
+import { ownershipFields } from './ownership.ts';
 
 const passkeyRecord = z.object({
   id: z.string(),
@@ -60,6 +63,7 @@ const tokenRecord = z.object({
   cluster: z.string().nullable().default(null),
   editorOf,
   createdBy: z.string(),
+  ...ownershipFields,
   createdAt: z.number(),
   /** Null: never. */
   expiresAt: z.number().nullable(),
@@ -67,7 +71,13 @@ const tokenRecord = z.object({
 });
 export type Token = Readonly<z.output<typeof tokenRecord>>;
 
-const invitationRecord = z.object({ hash: z.string(), user: z.string(), expiresAt: z.number() });
+const invitationRecord = z.object({
+  hash: z.string(),
+  user: z.string(),
+  createdBy: z.string().optional(),
+  owner: ownershipFields.owner,
+  expiresAt: z.number(),
+});
 
 const accountsFile = z.object({
   users: z.array(userRecord).readonly(),
@@ -95,8 +105,13 @@ export class Store {
   readonly #sessions: Collection<Session>;
   readonly #tokens: Collection<Token>;
   readonly #invitations: Collection<z.output<typeof invitationRecord>>;
-  readonly #endings = new Map<string, AbortController>();
+  readonly #endings = new Map<
+    string,
+    { readonly hash: string | undefined; readonly ending: AbortController }
+  >();
   #usesSavedAt: Ms = 0;
+  /** Is called within the transaction that renames an account, changes its rights, or removes it (null). */
+  onUserChange: (id: string, after: User | null) => void = () => undefined;
 
   constructor(objects: Objects, now: () => Ms) {
     this.#objects = objects;
@@ -129,7 +144,7 @@ export class Store {
   }
 
   /** Whether a session, token or invitation hasn't expired, and hasn't lost its user. */
-  readonly isCurrent = ({ expiresAt, user }: { expiresAt: Ms | null; user?: string }): boolean =>
+  readonly isCurrent = ({ expiresAt = null, user }: { expiresAt?: Ms | null; user?: string }): boolean =>
     (expiresAt === null || expiresAt > this.#now()) &&
     (user === undefined || this.#users.get(user) !== undefined);
 
@@ -138,19 +153,41 @@ export class Store {
     return (...args) => this.#objects.change(() => work(...args)).finally(() => this.#endStreams());
   }
 
-  /** Replaces lists within a transaction, and drops the sessions and invitations that have expired. */
-  change(change: Partial<Content>): void {
+  /**
+   * Replaces lists within a transaction, and drops the sessions and invitations that have expired.
+   * @param lockedOut an account that stays, but loses all rights
+   */
+  change(change: Partial<Content>, lockedOut?: string): void {
     const { users, sessions, tokens, invitations } = { ...this.read(), ...change };
     const now = retentionTime(this.#now());
     this.#users.replace(users);
     this.#sessions.replace(sessions.filter(({ expiresAt }) => expiresAt > now));
     this.#tokens.replace(tokens);
     this.#invitations.replace(invitations.filter(({ expiresAt }) => expiresAt > now));
+    const next = new Map(users.map((user) => [user.id, user]));
+    for (const before of this.#users.all()) {
+      const after = before.id === lockedOut ? null : (next.get(before.id) ?? null);
+      if (
+        after?.name !== before.name ||
+        after.role !== before.role ||
+        !isDeepStrictEqual(after.editorOf, before.editorOf)
+      )
+        this.onUserChange(before.id, after);
+    }
   }
 
-  /** The same for a login. It takes effect even if the disk fails, which is when people must get in. */
-  changeNow(change: Partial<Content>): void {
-    this.#objects.changeNow(() => this.change(change));
+  /** Replaces one token within a transaction. */
+  putToken(token: Token): void {
+    this.#tokens.put(token);
+  }
+
+  removeInvitation(hash: string): void {
+    this.#invitations.remove(hash);
+  }
+
+  /** Like `change`, for a login. It takes effect even if the disk fails, which is when people must get in. */
+  changeNow(change: Partial<Content>, lockedOut?: string): void {
+    this.#objects.changeNow(() => this.change(change, lockedOut));
     this.#endStreams();
   }
 
@@ -168,17 +205,24 @@ export class Store {
     this.#endStreams();
   }
 
-  /** Aborted when a session or token is revoked or has expired. */
+  /** Aborted when a session or token is revoked, gets another secret or has expired. */
   ended(id: string): AbortSignal {
-    const ending = this.#endings.get(id) ?? new AbortController();
-    this.#endings.set(id, ending);
-    return ending.signal;
+    const known = this.#endings.get(id) ?? {
+      hash: this.#credential(id)?.hash,
+      ending: new AbortController(),
+    };
+    this.#endings.set(id, known);
+    return known.ending.signal;
+  }
+
+  #credential(id: string): Session | Token | undefined {
+    return this.#sessions.get(id) ?? this.#tokens.get(id);
   }
 
   #endStreams(): void {
-    for (const [id, ending] of this.#endings) {
-      const record = this.#sessions.get(id) ?? this.#tokens.get(id);
-      if (record !== undefined && this.isCurrent(record)) continue;
+    for (const [id, { hash, ending }] of this.#endings) {
+      const record = this.#credential(id);
+      if (record !== undefined && record.hash === hash && this.isCurrent(record)) continue;
       ending.abort();
       this.#endings.delete(id);
     }

@@ -1,11 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import { refusal } from '#lib/model/refusal.ts';
+import { LOCAL } from '#lib/model/rights/principal.ts';
 import type { Role } from '#lib/model/rights/role.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { assertLocalLogin } from './local-login.ts';
 import type { ExternalUser, Identity } from './oidc/claims.ts';
+import type { Grant, Maker } from './ownership.ts';
 import { hashPassword } from './password.ts';
 import { hashSecret, newId, newSecret } from './store.ts';
 import type { Store, User } from './store.ts';
@@ -20,6 +22,23 @@ export interface Invitation {
 }
 
 type NewUser = Pick<User, 'name' | 'role'> & Partial<Pick<User, 'editorOf' | 'passwordHash' | 'identity'>>;
+
+/** The links to choose a password. Whoever has made one can use it, and so log in as its user. */
+export const invitationGrants = (store: Store): Grant[] => {
+  const { users, invitations } = store.read();
+  return invitations.map((invitation) => ({
+    kind: 'invitation',
+    id: invitation.user,
+    name: users.find(({ id }) => id === invitation.user)?.name ?? '',
+    record: invitation,
+    needs: () => ({ permission: 'administer' }),
+    assign: () => undefined, // no name leads to the maker of an older one
+    stop: () => store.removeInvitation(invitation.hash),
+  }));
+};
+
+/** `quorate recover-admin`, which needs no account. */
+const OPERATOR: Maker = { createdBy: LOCAL.name, owner: null };
 
 /** Accounts. New users get a link, which is valid once, to choose their password. */
 export const createUsers = (store: Store, now: () => Ms) => {
@@ -90,10 +109,10 @@ export const createUsers = (store: Store, now: () => Ms) => {
     });
     return changed;
   };
-  const invite = ({ id }: User): string => {
+  const invite = ({ id }: User, maker = OPERATOR): string => {
     const secret = newSecret();
     const others = store.read().invitations.filter(({ user }) => user !== id);
-    const invitation = { hash: hashSecret(secret), user: id, expiresAt: now() + INVITATION_MS };
+    const invitation = { hash: hashSecret(secret), user: id, ...maker, expiresAt: now() + INVITATION_MS };
     store.change({ invitations: [...others, invitation] });
     return secret;
   };
@@ -136,10 +155,10 @@ export const createUsers = (store: Store, now: () => Ms) => {
       });
     }),
     /** Creates the secret of a link to choose a password. It replaces earlier links of this account. */
-    invite: store.transaction((id: string): string => {
+    invite: store.transaction((id: string, maker?: Maker): string => {
       const user = known(id);
       assertLocalLogin(user);
-      return invite(user);
+      return invite(user, maker);
     }),
     /**
      * Makes the account of a name an administrator, and invites it. An account of the OpenID provider becomes a local
@@ -188,10 +207,13 @@ export const createUsers = (store: Store, now: () => Ms) => {
       const before = withIdentity(identity);
       if (before === undefined) return null;
       const after: User = { ...before, role: 'viewer', editorOf: [] };
-      store.changeNow({
-        users: replace(after),
-        sessions: store.read().sessions.filter(({ user }) => user !== before.id),
-      });
+      store.changeNow(
+        {
+          users: replace(after),
+          sessions: store.read().sessions.filter(({ user }) => user !== before.id),
+        },
+        before.id,
+      );
       return { before, after };
     },
     /**

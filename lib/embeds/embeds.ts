@@ -1,11 +1,15 @@
-import { createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
+import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 
 import { z } from 'zod';
 
+import { ownershipFields } from '#lib/accounts/ownership.ts';
+import type { Grant, Maker } from '#lib/accounts/ownership.ts';
+import { newId } from '#lib/accounts/store.ts';
+import { refusal } from '#lib/model/refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
-
 import type { Objects } from '#lib/storage/objects.ts';
 
+import { scopeOfPanel } from './scope.ts';
 import { openSites } from './sites.ts';
 
 const contentFields = {
@@ -27,6 +31,8 @@ export type EmbedContent = Readonly<z.infer<typeof embedContent>>;
 const embedRecord = z.object({
   ...contentFields,
   id: z.string(),
+  createdBy: z.string().optional(),
+  ...ownershipFields,
   createdAt: z.number(),
   /** Null: never. */
   expiresAt: z.number().nullable().default(null),
@@ -35,6 +41,11 @@ const embedRecord = z.object({
 
 /** A snippet that was created and not revoked. Its token isn't stored, because the signing key can recreate it. */
 export type Embed = Readonly<z.infer<typeof embedRecord>>;
+
+interface Signed {
+  readonly embed: Embed;
+  readonly token: string;
+}
 
 const KEY_BYTES = 32;
 const embedFile = z.object({
@@ -93,7 +104,31 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
     if (!isLazy) usesSavedAt = at;
     objects.changeNow(() => embeds.put({ ...used, lastUsedAt: at }), { isLazy });
   };
+  /** A token is signed for the ID, so another ID is another secret. */
+  const reissue = (before: Embed, changes: Partial<Embed>): Embed => {
+    const embed = { ...before, ...changes, id: newId() };
+    embeds.remove(before.id);
+    embeds.put(embed);
+    return embed;
+  };
   return {
+    grants: (): Grant[] =>
+      embeds.all().map((embed) => ({
+        kind: 'snippet',
+        id: embed.id,
+        name: `${embed.panel} ${embed.dashboard ?? embed.query ?? embed.node ?? embed.cluster ?? ''}`.trim(),
+        record: embed,
+        needs: () => ({ permission: 'write', clusters: scopeOfPanel(embed) }),
+        assign: (owner) => embeds.put({ ...embed, owner }),
+        stop: (owner) => void reissue(embed, { owner, isStopped: true }),
+      })),
+    /** Gives a snippet a new owner and a new token. It keeps its date, which says what its variables meant. */
+    takeOver: objects.transaction((id: string, maker: Maker): Signed => {
+      const before = embeds.get(id);
+      if (before === undefined) throw refusal('not-found', `no snippet has the id "${id}"`);
+      const embed = reissue(before, { ...maker, isStopped: false, lastUsedAt: null });
+      return { embed, token: tokenOf(signingKey(), embed.id, embed) };
+    }),
     sites: openSites(objects),
     /** Oldest first. Also those that have expired, so that users find out why a panel is gone. */
     list: (): readonly Embed[] => embeds.all(),
@@ -102,14 +137,11 @@ export const openEmbeds = (objects: Objects, now: () => Ms) => {
      * @throws TooManyEmbeds
      */
     create: objects.transaction(
-      (
-        content: EmbedContent,
-        expiresAt: Ms | null = null,
-      ): { readonly embed: Embed; readonly token: string } => {
+      (content: EmbedContent, expiresAt: Ms | null = null, maker?: Maker): Signed => {
         if (embeds.all().length >= MAX_EMBEDS)
           throw new TooManyEmbeds(`there are ${MAX_EMBEDS} snippets already; revoke those that nobody uses`);
-        const id = randomUUID().slice(0, 8);
-        const embed = { ...content, id, createdAt: now(), expiresAt, lastUsedAt: null };
+        const id = newId();
+        const embed = { ...content, ...maker, id, createdAt: now(), expiresAt, lastUsedAt: null };
         keys.put(signingKey());
         embeds.put(embed);
         return { embed, token: tokenOf(signingKey(), id, content) };

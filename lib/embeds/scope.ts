@@ -4,7 +4,7 @@ import { takesCluster } from '#lib/model/rights/panel-scope.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
 import { parsePromql, PromqlError, restrictExpr, selectorsIn } from '#lib/query/promql/promql.ts';
 
-import type { EmbedContent } from '../embeds.ts';
+import type { EmbedContent } from './embeds.ts';
 
 const ANY_CLUSTER: Matcher = { name: 'cluster', op: '!=', value: '' };
 

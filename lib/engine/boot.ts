@@ -14,6 +14,7 @@ import { createBackups } from '#lib/data-folder/backup/backups.ts';
 import { openDataFolder } from '#lib/data-folder/data-folder.ts';
 import { openMainStores } from '#lib/data-folder/main-stores.ts';
 import { openTargetCache } from '#lib/discovery/target-cache.ts';
+import { openPingUrls } from '#lib/alerting/watchdogs/service/ping-urls.ts';
 import { openEmbeds } from '#lib/embeds/embeds.ts';
 import { clockJumped, threadRestarted } from '#lib/events/main-event.ts';
 import type { MainEvent } from '#lib/events/main-event.ts';
@@ -298,6 +299,8 @@ export const startEngine = async (
   const added = openAddedTargets(objects, systemClock.wall);
   const statusPages = openStatusPages(objects, systemClock.wall);
   const embeds = openEmbeds(objects, systemClock.wall);
+  const pingUrls = openPingUrls(objects, systemClock.wall);
+  accounts.grants.include(() => [...embeds.grants(), ...pingUrls.grants()]);
   /** The configuration from the file and the sample cluster. Targets added in the UI can't reuse its names. */
   const given = (): Config => {
     const config = sample.config();
@@ -379,6 +382,7 @@ export const startEngine = async (
     titles,
     naming: titles.naming,
     embeds,
+    pingUrls,
     allowedOrigins: () => configManager.current().embed.allowedOrigins,
     statusPages,
     accounts,

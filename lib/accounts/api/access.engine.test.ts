@@ -95,7 +95,10 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'post /api/users/{user}/invitation',
     'get /api/tokens',
     'post /api/tokens',
+    'post /api/tokens/{token}/secret',
     'delete /api/tokens/{token}',
+    'get /api/users/{user}/grants',
+    'get /api/orphaned-grants',
     'get /api/audit',
     'post /api/embed-sites',
     'delete /api/embed-sites/{site}',
@@ -165,7 +168,7 @@ type Sender = (typeof SENDERS)[number];
 /** The answers to `SENDERS`, in their order. 0: the request reaches the handler. */
 const ANSWERS: Readonly<Record<Access, readonly number[]>> = {
   open: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
-  push: [0, 0, 0, 0, 0, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401], // push jobs have tokens of their own
+  push: [0, 0, 0, 0, 0, 401, 0, 0, 401, 401, 401, 401, 0, 401, 401], // from this machine, to a job without a token
   embed: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
   read: [401, 0, 0, 0, 0, 0, 0, 403, 403, 401, 401, 401, 0, 403, 403],
   user: [401, 401, 0, 0, 0, 403, 403, 403, 403, 401, 401, 401, 403, 403, 403],
@@ -220,8 +223,12 @@ const HEADERS: Readonly<Record<Sender, Readonly<Record<string, string>>>> = {
   'an expired token': (await tokenFor('expired', 'write', { expiresAt: Date.now() - 1 })).headers,
   'a revoked token': revoked.headers,
   'a token to administer': (await tokenFor('administer', 'administer')).headers,
-  'a site': { authorization: `Bearer ${await accounts.reporters.create('site', 'edge', 'x')}` },
-  'an observer': { authorization: `Bearer ${await accounts.reporters.create('observer', 'edge', 'x')}` },
+  'a site': {
+    authorization: `Bearer ${await accounts.reporters.create('site', 'edge', { createdBy: 'x' })}`,
+  },
+  'an observer': {
+    authorization: `Bearer ${await accounts.reporters.create('observer', 'edge', { createdBy: 'x' })}`,
+  },
 };
 
 const nameOf = ({ method, path: at }: Route): string => `${method} ${at}`;

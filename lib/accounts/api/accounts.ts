@@ -14,6 +14,7 @@ import type { Principal } from '#lib/model/rights/principal.ts';
 
 import type { Accounts } from '../accounts.ts';
 import type { ExternalUser, Identity } from '../oidc/claims.ts';
+import type { Maker } from '../ownership.ts';
 import type { Client } from '../sessions.ts';
 import type { User } from '../store.ts';
 import { cookieName } from './authenticate.ts';
@@ -34,6 +35,9 @@ export const accounts = (): Accounts => {
     'nobody needs an account here; auth.accounts: true in quorate.yml turns accounts on',
   );
 };
+
+/** Who answers for a secret that the current request makes. */
+export const maker = (): Maker => live().accounts.grants.makerOf(principal());
 
 /** Where a request comes from. */
 export const clientOf = ({ headers }: Request): Client => ({

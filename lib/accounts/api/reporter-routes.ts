@@ -1,10 +1,10 @@
 import 'server-only';
 
-import { actor } from '#lib/http/principal.ts';
 import { route } from '#lib/http/route.ts';
 
 import type { Change } from '../audit-log.ts';
 import type { ReporterKind } from '../reporter-tokens.ts';
+import { maker } from './accounts.ts';
 import { recordChange } from './audit.ts';
 import { NewReporterSchema, ReporterDraftSchema } from './schema.ts';
 import { live } from './services.ts';
@@ -33,7 +33,7 @@ export const reporterRoutes = <Plural extends keyof typeof KINDS>(plural: Plural
       answer: NewReporterSchema,
       status: 201,
       handle: async ({ body: { name } }) => {
-        const secret = await live().accounts.reporters.create(kind, name, actor());
+        const secret = await live().accounts.reporters.create(kind, name, maker());
         record('created', name);
         return { name, token: secret };
       },
@@ -44,7 +44,7 @@ export const reporterRoutes = <Plural extends keyof typeof KINDS>(plural: Plural
       answer: NewReporterSchema,
       handle: async ({ params }) => {
         const name = nameIn(params);
-        const secret = await live().accounts.reporters.replace(kind, name);
+        const secret = await live().accounts.reporters.replace(kind, name, maker());
         record('changed', name);
         return { name, token: secret };
       },

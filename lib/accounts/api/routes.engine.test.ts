@@ -5,6 +5,7 @@ import { after, test } from 'node:test';
 
 import { respondToApi } from '#lib/engine/api/listener.ts';
 import { startQuorate } from '#lib/engine/testdata/quorate.ts';
+import { LOCAL } from '#lib/model/rights/principal.ts';
 import { engineOrNull, setEngine } from '#lib/engine/handle.ts';
 import { superviseHttpServer } from '#lib/http/server.ts';
 
@@ -131,7 +132,7 @@ test('without accounts, the settings know whether others can reach Quorate', asy
   const isExposed = async (listen: string, externalUrl: string | null) => {
     const settings = () => ({ ...engine.accounts.settings(), isRequired: false });
     const config = () => ({ ...engine.config(), listen, externalUrl });
-    setEngine({ ...engine, config, accounts: { ...engine.accounts, settings } });
+    setEngine({ ...engine, config, accounts: { ...engine.accounts, settings, authenticate: () => LOCAL } });
     return SessionSchema.parse(await (await send('GET /api/session')).json()).isExposed;
   };
   assert.equal(await isExposed('127.0.0.1:9320', null), false);

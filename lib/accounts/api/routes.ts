@@ -1,7 +1,7 @@
 import 'server-only';
 
 import { iso, isoOrNull } from '#lib/http/dto.ts';
-import { actor, principal } from '#lib/http/principal.ts';
+import { principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { page } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
@@ -12,11 +12,13 @@ import {
   currentUser,
   invitationLink,
   logInAs,
+  maker,
   sessionOf,
   userDto,
   withCookie,
 } from './accounts.ts';
 import { logFailedLogin } from './failed-logins.ts';
+import { grantRoutes } from './grant-routes.ts';
 import {
   AcceptanceSchema,
   AuditSchema,
@@ -161,12 +163,14 @@ const userRoutes = [
     status: 201,
     handle: async ({ request, body }) => {
       const { users } = accounts();
+      const inviter = maker();
       const { id } = await users.create(body.name, body.role, body.editorOf);
-      return { id, link: invitationLink(request, await users.invite(id)) };
+      return { id, link: invitationLink(request, await users.invite(id, inviter)) };
     },
   }),
   route('put /api/users/{user}', {
-    summary: 'Change the role of an account, and the clusters in which a viewer is an editor',
+    summary:
+      'Change the role of an account, and the clusters in which a viewer is an editor. Tokens and links that it may no longer have stop',
     access: 'administer',
     body: RoleSchema,
     answer: UserSchema,
@@ -174,7 +178,7 @@ const userRoutes = [
       userDto(await accounts().users.setRole(params.user, body.role, body.editorOf)),
   }),
   route('delete /api/users/{user}', {
-    summary: 'Delete an account, and end its sessions',
+    summary: 'Delete an account, and end its sessions and the tokens and links that it made',
     access: 'administer',
     handle: ({ params }) => accounts().users.remove(params.user),
   }),
@@ -184,7 +188,7 @@ const userRoutes = [
     answer: NewUserSchema,
     handle: async ({ request, params }) => ({
       id: params.user,
-      link: invitationLink(request, await accounts().users.invite(params.user)),
+      link: invitationLink(request, await accounts().users.invite(params.user, maker())),
     }),
   }),
 ] as const;
@@ -202,24 +206,39 @@ const tokenRoutes = [
         createdAt: null,
         expiresAt: null,
         isExpired: false,
+        isStopped: false,
         lastUsedAt: null,
       };
       return {
         tokens: [
           ...tokens
             .list()
-            .map(({ id, name, scope, cluster, editorOf, createdBy, createdAt, expiresAt, lastUsedAt }) => ({
-              id,
-              name,
-              scope,
-              cluster,
-              editorOf,
-              createdBy,
-              createdAt: iso(createdAt),
-              expiresAt: isoOrNull(expiresAt),
-              isExpired: expiresAt !== null && expiresAt <= now,
-              lastUsedAt: isoOrNull(lastUsedAt),
-            })),
+            .map(
+              ({
+                id,
+                name,
+                scope,
+                cluster,
+                editorOf,
+                createdBy,
+                createdAt,
+                expiresAt,
+                isStopped,
+                lastUsedAt,
+              }) => ({
+                id,
+                name,
+                scope,
+                cluster,
+                editorOf,
+                createdBy,
+                createdAt: iso(createdAt),
+                expiresAt: isoOrNull(expiresAt),
+                isExpired: expiresAt !== null && expiresAt <= now,
+                isStopped: isStopped === true,
+                lastUsedAt: isoOrNull(lastUsedAt),
+              }),
+            ),
           ...settings().tokens.map(({ name, scope, cluster, editorOf }) => ({
             ...unknown,
             id: null,
@@ -247,10 +266,19 @@ const tokenRoutes = [
         cluster,
         editorOf,
         expiresAt,
-        createdBy: actor(),
+        ...maker(),
       });
       return { id: token.id, token: secret };
     },
+  }),
+  route('post /api/tokens/{token}/secret', {
+    summary: 'Take an API token over. It gets a new secret, and ends with the sender’s account',
+    access: 'administer',
+    answer: NewTokenSchema,
+    handle: async ({ params }) => ({
+      id: params.token,
+      token: await accounts().tokens.takeOver(params.token, maker()),
+    }),
   }),
   route('delete /api/tokens/{token}', {
     summary: 'Revoke an API token',
@@ -278,5 +306,6 @@ export const accountRoutes = [
   ...invitationRoutes,
   ...userRoutes,
   ...tokenRoutes,
+  ...grantRoutes,
   auditRoute,
 ] as const;

@@ -5,7 +5,7 @@ import type {
 import { z } from 'zod';
 
 import { instant } from '#lib/http/schema.ts';
-import { CHANGE_ACTIONS, ROLES, SCOPES } from '#lib/model/rights/role.ts';
+import { CHANGE_ACTIONS, GRANT_KINDS, ROLES, SCOPES } from '#lib/model/rights/role.ts';
 
 /** Schemas of accounts, sessions and API tokens. */
 
@@ -113,12 +113,28 @@ export const TokensSchema = z.object({
       createdAt: instant.nullable(),
       expiresAt: instant.nullable(),
       isExpired: z.boolean(),
+      /** Its maker has left or has a lower role. It works again once it is taken over. */
+      isStopped: z.boolean(),
       lastUsedAt: instant.nullable(),
     }),
   ),
 });
 /** `token` can't be read again. */
 export const NewTokenSchema = z.object({ id: z.string(), token: z.string() });
+
+/** A token or link that somebody has made. The `id` of an invitation is that of its account. */
+const GrantSchema = z.object({
+  kind: z.enum(GRANT_KINDS),
+  id: z.string(),
+  name: z.string(),
+  createdBy: z.string().nullable(),
+  /** False: it still works. */
+  isStopped: z.boolean(),
+});
+export type GrantDto = z.infer<typeof GrantSchema>;
+export const GrantsSchema = z.object({ grants: z.array(GrantSchema) });
+/** `unattributed`: how many links are older than the record of makers. They keep working, whoever made them. */
+export const LostGrantsSchema = GrantsSchema.extend({ unattributed: z.int() });
 
 /** Who changed what, the newest first. `before` and `after` are YAML without secrets. */
 export const AuditSchema = z.object({

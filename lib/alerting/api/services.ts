@@ -6,6 +6,7 @@ import type { Sandbox } from '#lib/runtime/sandbox.ts';
 
 import type { RuleSandbox } from '../rules/service/rule-sandbox.ts';
 import type { Alerting } from '../service/alerting.ts';
+import type { PingUrls } from '../watchdogs/service/ping-urls.ts';
 
 /** What the routes of alerting need of the running engine. */
 export interface AlertingServices extends DetectionServices, QueryServices {
@@ -13,6 +14,7 @@ export interface AlertingServices extends DetectionServices, QueryServices {
   readonly alerts: Remote<Alerting['alerts']>;
   readonly receivers: Remote<Alerting['receivers']>;
   readonly watchdogs: Remote<Alerting['watchdogs']>;
+  readonly pingUrls: PingUrls;
   /** Reads, checks and tests submitted rules. */
   readonly ruleSandbox: Sandbox<RuleSandbox>;
 }

@@ -11,8 +11,8 @@ import { readImage } from '../images/image.ts';
 import { originOf } from '../sites.ts';
 import { embedProblem } from './options.ts';
 import { live } from './services.ts';
-import { scopeOfPanel } from './scope.ts';
-import { createSnippet, findSnippet, readSnippets, revokeSnippet } from './snippets.ts';
+import { scopeOfPanel } from '../scope.ts';
+import { createSnippet, findSnippet, readSnippets, revokeSnippet, takeOverSnippet } from './snippets.ts';
 import { readEmbed, readEmbedFor } from './embed.ts';
 import {
   EMBED_PANELS,
@@ -73,6 +73,12 @@ export const embedRoutes = [
     isBatched: true,
     answer: EmbedSchema,
     handle: ({ request, query, lang }) => readEmbed(query.panel ?? '', queryOf(request), lang),
+  }),
+  route('post /api/embeds/{embed}/token', {
+    summary: 'Take a snippet over. It gets a new ID and token, and ends with the sender’s account',
+    answer: NewSnippetSchema,
+    clusterScope: ({ params }) => scopeOfPanel(findSnippet(params.embed)),
+    handle: ({ params }) => takeOverSnippet(params.embed),
   }),
   route('delete /api/embeds/{embed}', {
     summary: 'Revoke a snippet: pages that show it say so from then on',

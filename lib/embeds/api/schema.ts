@@ -365,6 +365,10 @@ export const SnippetsSchema = z.object({
       /** Null: never. */
       expiresAt: instant.nullable(),
       isExpired: z.boolean(),
+      /** Absent: it is older than the record of makers. */
+      createdBy: z.string().optional(),
+      /** Its maker has left or has a lower role. It works again once it is taken over. */
+      isStopped: z.boolean(),
       /** Null: never. May be up to an hour too early after a restart. */
       lastUsedAt: instant.nullable(),
     }),

@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { maker } from '#lib/accounts/api/accounts.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { inTime } from '#lib/http/prompt.ts';
@@ -35,19 +36,30 @@ export const createSnippet = async (request: SnippetRequestDto, lang: Lang): Pro
     if (variables !== '') query.set('variables', variables);
   }
   const expiresAt = days == null ? null : Date.now() + days * DAY_MS;
-  const { embed, token } = await live().embeds.create(embedContent(panel, query), expiresAt);
+  const { embed, token } = await live().embeds.create(embedContent(panel, query), expiresAt, maker());
   query.set('token', token);
   return { id: embed.id, path: `/embed/${panel}?${query.toString()}` };
 };
 
+/** Gives a snippet a new token, which ends with the sender's account. */
+export const takeOverSnippet = async (id: string): Promise<NewSnippetDto> => {
+  const { embed, token } = await live().embeds.takeOver(id, maker());
+  const { panel, cluster, node, query, at, range, dashboard, variables } = embed;
+  const signed = Object.entries({ cluster, node, query, at, range, dashboard, variables, token });
+  const search = new URLSearchParams(signed.flatMap(([name, value]) => (value ? [[name, value]] : [])));
+  return { id: embed.id, path: `/embed/${panel}?${search.toString()}` };
+};
+
 const snippetDto = (embed: Embed): SnippetsDto['embeds'] => {
+  const { owner: _owner, ...shown } = embed;
   const { panel, variables = null, createdAt, expiresAt, lastUsedAt } = embed;
   const dashboard = findDashboard(embed.dashboard ?? null);
   return isPanel(panel)
     ? [
         {
-          ...embed,
+          ...shown,
           panel,
+          isStopped: embed.isStopped === true,
           createdAt: iso(createdAt),
           expiresAt: isoOrNull(expiresAt),
           isExpired: expiresAt !== null && expiresAt <= Date.now(),

@@ -454,7 +454,16 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     }),
     ended: () => new AbortController().signal,
     ownToken: '',
+    grants: {
+      include: () => undefined,
+      lostWith: () => [],
+      unattributed: () => [],
+      toReview: () => [],
+      handOver: () => undefined,
+      makerOf: () => ({ createdBy: 'x' }),
+    },
     reporters: {
+      grants: () => [],
       list: () => [],
       get: () => undefined,
       holderOf: () => undefined,
@@ -491,7 +500,14 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
       startLogin: async () => passkeyOptions,
       logIn: async () => user,
     },
-    tokens: { list: () => [token], create: async () => ({ token, secret: 'x' }), revoke: async () => undefined },
+    tokens: { list: () => [token], create: async () => ({ token, secret: 'x' }), takeOver: async () => 'x', revoke: async () => undefined },
+  },
+  pingUrls: {
+    grants: () => [],
+    isStopped: () => false,
+    record: async () => undefined,
+    rename: async () => undefined,
+    remove: async () => undefined,
   },
   isHub: () => false,
   kubernetes: { session: () => null },
@@ -520,6 +536,8 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     return this.config().allowedOrigins;
   },
   embeds: {
+    grants: () => [],
+    takeOver: async () => ({ embed, token: 'token' }),
     embedOf: () => undefined,
     sites: { list: () => [], allow: async (origin) => ({ id: 'x', origin }), remove: async () => undefined },
     list: () => [embed],

@@ -8,3 +8,7 @@ export type Scope = (typeof SCOPES)[number];
 
 /** What the audit log records. */
 export const CHANGE_ACTIONS = ['created', 'changed', 'deleted', 'logged-in'] as const;
+
+/** What people make that opens something without a login. */
+export const GRANT_KINDS = ['token', 'invitation', 'site', 'observer', 'snippet', 'watchdog'] as const;
+export type GrantKind = (typeof GRANT_KINDS)[number];

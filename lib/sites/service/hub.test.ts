@@ -35,7 +35,7 @@ const setUp = async (t: TestContext) => {
   };
   let running = await open();
   t.after(() => running.objects.flush().then(() => rmSync(folder, { recursive: true })));
-  await running.tokens.create('site', 'edge', 'me');
+  await running.tokens.create('site', 'edge', { createdBy: 'me' });
   let sequence = 0;
   const site = () => rated(running.hub.get('edge'));
   return {
@@ -114,7 +114,7 @@ test('an interim replica alerts only about the sites that have reported to it', 
 
 test('a hub that is still taking its sites back after a start doesn’t alert about the rest', async (t) => {
   const { report, after, restart, tokens } = await setUp(t);
-  for (const name of 'abcdef') await tokens().create('site', name, 'me');
+  for (const name of 'abcdef') await tokens().create('site', name, { createdBy: 'me' });
   for (const name of ['edge', ...'abcdef']) report({}, name);
   after(1);
   await restart();
@@ -132,7 +132,7 @@ test('a site that never reports alerts, and one that is added again starts anew'
   report();
   after(1);
   await tokens().revoke('site', 'edge');
-  await tokens().create('site', 'edge', 'me');
+  await tokens().create('site', 'edge', { createdBy: 'me' });
   assert.equal(after(0), 'new unknown');
 });
 

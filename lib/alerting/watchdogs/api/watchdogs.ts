@@ -2,7 +2,7 @@ import 'server-only';
 
 import { z } from 'zod';
 
-import { baseUrlOf } from '#lib/accounts/api/accounts.ts';
+import { baseUrlOf, maker } from '#lib/accounts/api/accounts.ts';
 import { live } from '#lib/alerting/api/services.ts';
 import { iso, isoOrNull } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
@@ -69,7 +69,9 @@ const withNewUrl = async (
   edit: Omit<WatchdogEdit, 'hasNewUrl' | 'actor'>,
   request: Request,
 ): Promise<WatchdogWithUrlDto> => {
+  const owner = maker();
   const { id, pingPath } = await live().watchdogs.edit({ ...edit, hasNewUrl: true, actor: actor() });
+  await live().pingUrls.record(id, edit.draft.name, pingPath?.split('/').at(-1) ?? '', owner);
   return { ...watchdogDto(await find(id)), pingUrl: baseUrlOf(request) + (pingPath ?? '') };
 };
 
@@ -91,6 +93,7 @@ export const editWatchdog = async (
 ): Promise<WatchdogDto> => {
   const edit = { id, draft: watchdogOf(draft), expected, hasNewUrl: false, actor: actor() };
   await live().watchdogs.edit({ ...edit, change: 'edited' });
+  await live().pingUrls.rename(id, draft.name);
   return watchdogDto(await find(id));
 };
 
@@ -98,6 +101,7 @@ export const editWatchdog = async (
 export const deleteWatchdog = async (id: string, expected: number | null): Promise<undefined> => {
   const { watchdog: draft } = await find(id);
   await live().watchdogs.edit({ id, change: 'deleted', draft, expected, hasNewUrl: false, actor: actor() });
+  await live().pingUrls.remove(id);
 };
 
 const MAX_EXIT_CODE = 255;
@@ -119,6 +123,11 @@ const isResolution = async (request: Request): Promise<boolean> =>
 
 /** Records a ping. @param ending what follows the token in the URL; null: nothing */
 export const ping = async (request: Request, token: string, ending: string | null): Promise<Response> => {
+  if (live().pingUrls.isStopped(token))
+    throw new Problem(
+      'invalid-token',
+      'this ping URL ended with the rights of its maker; an editor can give the watchdog a new one',
+    );
   // Scripts that were written for Uptime Kuma report a failure in the query.
   const isDown = new URL(request.url).searchParams.get('status')?.toLowerCase() === 'down';
   const signal = ending === null ? (isDown ? 'fail' : 'success') : signalOf(ending);

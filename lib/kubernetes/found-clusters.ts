@@ -55,14 +55,15 @@ interface Candidate extends Pick<
 const candidateOf = (tracked: Tracked, owner: Owner | null | undefined): Candidate | null => {
   const { pod } = tracked;
   const annotations = { ...pod.annotations, ...owner?.annotations };
-  const recognized = presetOf(pod.labels);
+  const labels = tracked.knownBy ?? pod.labels;
+  const recognized = presetOf(labels);
   if (recognized === null && Object.keys(annotations).length === 0) return null;
   const { annotated, problems } = readAnnotations(annotations);
   if (annotated.ignore === true) return null;
   const system = systemOf(annotated.system ?? '') ?? recognized?.system ?? null;
   const preset = system === recognized?.system ? recognized.preset : null;
   const labelled = preset?.namedBy
-    .map((label) => labelOf(pod.labels, label).toLowerCase())
+    .map((label) => labelOf(labels, label).toLowerCase())
     .filter(Boolean)
     .join('-');
   const name = annotated.cluster ?? (labelled || (pod.owner?.name ?? pod.name));
@@ -89,7 +90,7 @@ const isGivenUp = ({ pod, change }: Tracked): boolean =>
 
 const sizeOf = (candidates: readonly Candidate[]): number =>
   [...new Set(candidates.map(({ owner }) => owner))].reduce((sum, owner) => sum + (owner?.size ?? 0), 0) +
-  candidates.filter(({ owner, tracked }) => owner === undefined && !isGivenUp(tracked)).length;
+  candidates.filter(({ owner, tracked }) => owner == null && !isGivenUp(tracked)).length;
 
 const clusterOf = (
   [first, ...others]: readonly [Candidate, ...Candidate[]],

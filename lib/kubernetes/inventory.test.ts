@@ -161,7 +161,7 @@ test('one that has never been read pages only if it is old and Kubernetes calls 
   assert.deepEqual(stateOf(DENIED, false), ['needs-login', 1, 1]);
   assert.deepEqual(stateOf(REFUSED, false), ['unreadable', 1, 1]);
   assert.deepEqual(stateOf(REFUSED, true), ['failing', 0, 0]);
-  assert.deepEqual(stateOf(REFUSED, true, { createdAt: T0 }), ['creating', 0, 1]);
+  assert.deepEqual(stateOf(REFUSED, true, { createdAt: T0 }), ['failing', 0, 0]);
 });
 
 test('an entry in the file wins, by its name or by an address of a pod', () => {

@@ -3,12 +3,13 @@ import type { Platform } from '#lib/model/clusters/pod.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { admit, isMonitored } from './admission.ts';
-import type { State, Trial } from './admission.ts';
+import type { Standing, Trial } from './admission.ts';
 import { clusterConfigOf, entryLookup, whereaboutsOf } from './cluster-config.ts';
 import { findClusters } from './found-clusters.ts';
 import type { FoundCluster } from './found-clusters.ts';
 import { accessOf } from './login.ts';
 import type { SecretData } from './login.ts';
+import { keyOf } from './pod.ts';
 import { reportsOf } from './reports.ts';
 import type { ReportOptions } from './reports.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -18,12 +19,11 @@ import type { Tracked } from './tracking.ts';
 /** What the next inventory needs of the last. */
 export interface Remembered {
   readonly pods: readonly Tracked[];
-  readonly clusters: readonly { readonly key: string; readonly name: string; readonly state: State }[];
+  readonly clusters: readonly (Standing & { readonly key: string; readonly name: string })[];
 }
 
-export interface InventoryEntry {
+export interface InventoryEntry extends Standing {
   readonly found: FoundCluster;
-  readonly state: State;
   readonly config: ClusterConfig;
   readonly needsTrial: boolean;
   /** The other entry that monitors its pods. */
@@ -54,6 +54,19 @@ export interface InventoryOptions extends ReportOptions {
   readonly trialOf: (cluster: ClusterConfig) => Trial | null;
 }
 
+export const rememberedOf = ({
+  found,
+  state,
+  wasWatched,
+  waitingSince,
+}: InventoryEntry): Remembered['clusters'][number] => ({
+  key: found.key,
+  name: found.id,
+  state,
+  wasWatched,
+  waitingSince,
+});
+
 /** Takes stock of the pods and clusters in a snapshot. */
 export const takeInventory = (
   before: Remembered,
@@ -68,7 +81,8 @@ export const takeInventory = (
   );
   const names = new Set([...addressed, ...given.heartbeats, ...given.scrapes].map(({ name }) => name));
   const entryOf = entryLookup({ clusters: addressed, names }, reports, snapshot.services, ownNamespace);
-  const states = new Map(before.clusters.map(({ key, state }) => [key, state]));
+  const standings = new Map(before.clusters.map((each) => [each.key, each]));
+  const byPod = new Map(reports.map((report) => [keyOf(report), report]));
   const known = before.clusters.filter(({ state }) => state !== 'unreadable');
   const ids = new Map(known.map(({ key, name }) => [key, name]));
 
@@ -78,15 +92,17 @@ export const takeInventory = (
     const config = clusterConfigOf(whereaboutsOf(found), accessOf(found, secrets?.data ?? {}), own);
     const configuredAs = own === undefined ? entryOf(found) : null;
     const trial = secrets === null ? null : options.trialOf(config);
-    const { state, needsTrial } = admit(found, {
-      before: states.get(found.key),
+    const { needsTrial, ...standing } = admit(found, {
+      before: standings.get(found.key),
       isConfigured: configuredAs !== null,
+      isAskedFor: own !== undefined,
+      reports: found.pods.flatMap(({ pod }) => byPod.get(keyOf(pod)) ?? []),
       trial,
       now,
       withinMs,
     });
     const error = secrets?.error ?? (needsTrial ? trial?.error : null) ?? null;
-    return { found, state, config, needsTrial: needsTrial && secrets !== null, configuredAs, error };
+    return { ...standing, found, config, needsTrial: needsTrial && secrets !== null, configuredAs, error };
   });
   const unread = entries.flatMap(({ found, state }) => {
     const hosts = [...new Set(found.pods.flatMap(({ pod, exists }) => (exists ? (pod.host ?? []) : [])))];
@@ -94,7 +110,7 @@ export const takeInventory = (
   });
   return {
     pods,
-    clusters: entries.map(({ found, state }) => ({ key: found.key, name: found.id, state })),
+    clusters: entries.map(rememberedOf),
     entries,
     platform: { pods: reports, hosts: snapshot.hosts.map(({ name }) => name), unread },
   };
@@ -102,7 +118,7 @@ export const takeInventory = (
 
 /** Whether an inventory may change with time alone. @param now by the wall clock */
 export const isUnsettled = ({ pods, entries }: Inventory, now: Ms): boolean =>
-  entries.some(({ state, needsTrial }) => needsTrial || state === 'creating') ||
+  entries.some(({ state, needsTrial }) => needsTrial || state === 'creating' || state === 'checking') ||
   pods.some(
     ({ change, pod }) =>
       change !== null || pod.isBeingSetUp || pod.troubles.some(({ until = 0 }) => until > now),

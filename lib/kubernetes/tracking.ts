@@ -8,6 +8,7 @@ import { isWanted, ownerKindOf } from './owners.ts';
 import type { Owner } from './owners.ts';
 import { keyOf, podShape } from './pod.ts';
 import type { Pod } from './pod.ts';
+import { presetOf } from './presets.ts';
 import type { Host, Snapshot } from './snapshot.ts';
 
 const changeShape = z.object({
@@ -36,6 +37,8 @@ export const trackedShape = z.object({
   /** Its owner no longer wants it. */
   isLeaving: z.boolean(),
   change: changeShape.nullable(),
+  /** The labels by which an earlier one was recognized, if the latest has lost them. */
+  knownBy: z.record(z.string(), z.string()).optional(),
 });
 export type Tracked = z.infer<typeof trackedShape>;
 
@@ -141,8 +144,16 @@ const surplusAmong = (
     .slice(0, Math.max(0, pods.length - size))
     .map(({ key }) => key);
 
+/** An upgrade of a chart may change the labels. That must not end the monitoring of its cluster. */
+const knownByOf = (pod: Pod, earlier: Tracked | undefined): Tracked['knownBy'] => {
+  if (earlier === undefined || earlier.pod === pod) return earlier?.knownBy;
+  if (presetOf(pod.labels) !== null) return undefined;
+  return presetOf(earlier.pod.labels) === null ? earlier.knownBy : earlier.pod.labels;
+};
+
 /**
- * Follows the pods from one snapshot to the next. Those of an owner or a namespace that was deleted are forgotten at once.
+ * Follows the pods from one snapshot to the next. Those of a namespace that is deleted are forgotten at once, and those of
+ * a deleted owner as soon as one of them ends. Until then, the owner may only be replaced.
  * @param now by the wall clock
  * @param withinMs how long a pod that was stopped on purpose has to return
  */
@@ -168,10 +179,14 @@ export const track = (before: readonly Tracked[], snapshot: Snapshot, now: Ms, w
         );
       }),
   );
+  const deleted = new Set(
+    latest.filter((pod) => ownerOf(pod) === null && live.get(keyOf(pod))?.ending !== null).map(ownerKeyOf),
+  );
   return latest.flatMap((pod): Tracked[] => {
     const key = keyOf(pod);
     const [owner, earlier, exists] = [ownerOf(pod), known.get(key), live.has(key)];
-    if (owner === null || snapshot.endingNamespaces.includes(pod.namespace)) return [];
+    const isDeleted = owner === null && (earlier === undefined || deleted.has(ownerKeyOf(pod)));
+    if (isDeleted || snapshot.endingNamespaces.includes(pod.namespace)) return [];
     // A successor may already be on another node.
     const left = hosts.get((earlier?.exists === true ? earlier.pod : pod).host ?? '');
     const change = nextChange(
@@ -189,7 +204,19 @@ export const track = (before: readonly Tracked[], snapshot: Snapshot, now: Ms, w
       pod.owner?.kind === 'Node'
         ? left === undefined || isOver
         : (isLeaving || owner === undefined) && isOver;
-    if (!exists && isGivenUp) return [];
+    // Its cluster may be scaled up again, and then get no pod at all. Others may have its address by then.
+    if (!exists && isGivenUp && owner?.size === 0 && earlier !== undefined)
+      return [
+        {
+          ...earlier,
+          pod: { ...pod, ips: [], isBeingSetUp: false },
+          exists,
+          ips: [],
+          isLeaving,
+          change: null,
+        },
+      ];
+    if (!exists && (isGivenUp || (isLeaving && owner?.size !== 0 && earlier?.ips.length === 0))) return [];
     const host = pod.host ?? earlier?.host ?? null;
     const zone = hosts.get(host ?? '')?.zone ?? (host === earlier?.host ? earlier.zone : null);
     return [
@@ -201,6 +228,7 @@ export const track = (before: readonly Tracked[], snapshot: Snapshot, now: Ms, w
         zone,
         isLeaving,
         change,
+        knownBy: knownByOf(pod, earlier),
       },
     ];
   });

@@ -37,6 +37,8 @@ export interface FollowedObjects<T> {
   current(): readonly T[] | null;
   /** Why they may be out of date; null: they aren't. */
   error(): string | null;
+  /** Whether the error is that Quorate may not list them, or that the API has no such kind. */
+  isUnavailable(): boolean;
 }
 
 const RETRY_MS: Ms = 5000;
@@ -71,6 +73,7 @@ const followPath = <T>(
   /** Null: they must be listed. */
   let version: string | null = null;
   let error: string | null = null;
+  let lastCode = 0;
   const setError = (next: string | null): void => {
     if (error === next) return;
     error = next;
@@ -121,6 +124,7 @@ const followPath = <T>(
       return RENEW_MS;
     } catch (cause) {
       const code = Number(codeOf(cause));
+      lastCode = code;
       if (code === GONE) version = null;
       if ((code === GONE && wasListed) || signal.aborted) return RENEW_MS;
       setError(cause instanceof z.ZodError ? `${path} isn’t what Kubernetes answers` : messageOf(cause));
@@ -133,7 +137,11 @@ const followPath = <T>(
     while (!signal.aborted) await pause(await follow(), signal);
   };
   void run();
-  return { current: () => objects && [...objects.values()], error: () => error };
+  return {
+    current: () => objects && [...objects.values()],
+    error: () => error,
+    isUnavailable: () => error !== null && (lastCode === 403 || lastCode === 404),
+  };
 };
 
 /**
@@ -155,5 +163,6 @@ export const followObjects = <T>(selection: Selection<T>, following: Following):
       return lists.includes(null) ? null : lists.flatMap((list) => list ?? []);
     },
     error: () => all.map((each) => each.error()).find((error) => error !== null) ?? null,
+    isUnavailable: () => all.some((each) => each.isUnavailable()),
   };
 };

@@ -29,6 +29,8 @@ const savedShape = z.object({
       z.object({
         key: z.string(),
         state: z.enum(STATES),
+        wasWatched: z.boolean().optional(),
+        waitingSince: z.number().optional(),
         name: z.string(),
         system: z.string(),
         scheme: z.enum(['http', 'https']),

@@ -15,7 +15,7 @@ import { taskFailed } from '#lib/runtime/task-failures.ts';
 import { isMonitored } from '../admission.ts';
 import { clusterConfigOf, whereaboutsOf } from '../cluster-config.ts';
 import type { KubernetesConfig } from '../config/keys.ts';
-import { isUnsettled, takeInventory } from '../inventory.ts';
+import { isUnsettled, rememberedOf, takeInventory } from '../inventory.ts';
 import type { Given, Inventory, Remembered } from '../inventory.ts';
 import { UNVERIFIED } from '../login.ts';
 import { openSaved } from './saved.ts';
@@ -90,8 +90,9 @@ export const startSession = (
     clusters: known,
   };
   let inventory: Inventory | null = null;
-  let clusters: readonly ClusterConfig[] = known.flatMap(({ key: _key, state, ...whereabouts }) => {
-    const entry = given().clusters.find(({ name }) => name === whereabouts.name);
+  let clusters: readonly ClusterConfig[] = known.flatMap(({ state, name, system, scheme, members, ips }) => {
+    const whereabouts = { name, system, scheme, members, ips };
+    const entry = given().clusters.find((each) => each.name === name);
     return isMonitored(state)
       ? clusterConfigOf(whereabouts, whereabouts.scheme === 'https' ? UNVERIFIED : OPEN_ACCESS, entry)
       : [];
@@ -165,7 +166,7 @@ export const startSession = (
     file.write({
       source: kubeconfig ?? '',
       pods: pods.filter((each) => members.has(each) || each.change !== null),
-      clusters: entries.map(({ found, state }) => ({ key: found.key, state, ...whereaboutsOf(found) })),
+      clusters: entries.map((entry) => ({ ...rememberedOf(entry), ...whereaboutsOf(entry.found) })),
     });
   };
   // A drain may evict Quorate a moment after a member.

@@ -80,6 +80,8 @@ export const openSource = (following: Following, namespaces: readonly string[]):
         if (kind !== undefined) followOwners(kind, pod.owner?.apiVersion ?? '');
       }
       if (everything().some((each) => each.error() === null && each.current() === null)) return null;
+      // Without their owners, missing pods would look deleted.
+      if (owners.values().some((each) => each.current() === null && !each.isUnavailable())) return null;
       if (pods.error() === null) askForVolumes(listed, now);
       return {
         pods: listed,

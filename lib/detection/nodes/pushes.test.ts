@@ -183,7 +183,7 @@ const startMonitor = (mono: Ms, past: Past | null) => {
   };
 };
 
-test('a node that pushes is still monitored after our restart, unless it stopped long before', () => {
+test('a node that pushes is still monitored after our restart, however long ago it stopped', () => {
   const first = startMonitor(0, null);
   first.run(3000, [heartbeat('old'), heartbeat('a b')]);
   first.run(600_000, [heartbeat('a b'), heartbeat('new')]);
@@ -193,7 +193,7 @@ test('a node that pushes is still monitored after our restart, unless it stopped
   second.run(60_000);
   assert.deepEqual(
     second.states(),
-    { [toNodeId('a b')]: 'down', new: 'down' },
+    { old: 'down', [toNodeId('a b')]: 'down', new: 'down' },
     'new stopped during the restart',
   );
   second.run(10_000, [heartbeat('a b')]);

@@ -76,7 +76,6 @@ export interface Pushes {
   nodes(): ReadonlyMap<string, ReadonlyMap<NodeId, NodePlan>>;
   /** Takes the unconfigured nodes that an earlier start saved: one that is down must not disappear with a restart. */
   restore(saved: Readonly<Record<string, string>>, at: Ms): void;
-  /** Without nodes that fell silent long ago. */
   save(): Readonly<Record<string, string>>;
 }
 
@@ -138,7 +137,6 @@ export const createPushes = (): Pushes => {
   let waiting = new Map<NodeId, { readonly job: string; readonly heartbeat: ArrivedHeartbeat }>();
   let isPlanStale = false;
   let hasNewClaims = false;
-  let refreshedAt: Ms = 0;
 
   const unplanned = (id: NodeId): NodePlan | undefined =>
     byJob
@@ -246,7 +244,6 @@ export const createPushes = (): Pushes => {
       );
     },
     refresh: (at) => {
-      refreshedAt = at;
       let isStale = hasNewClaims;
       hasNewClaims = false;
       for (const nodes of byJob.values()) {
@@ -276,15 +273,10 @@ export const createPushes = (): Pushes => {
     },
     save: () =>
       Object.fromEntries(
-        [...byJob].map(([job, nodes]) => {
-          const recent = [...nodes.values()].filter(
-            ({ id, etaMs }) => refreshedAt - (heard.get(id)?.at ?? refreshedAt) < goneAfterMs(etaMs),
-          );
-          return [
-            SAVED + job,
-            JSON.stringify(recent.map(({ name, labels, etaMs }) => ({ name, labels, etaMs }))),
-          ];
-        }),
+        [...byJob].map(([job, nodes]) => [
+          SAVED + job,
+          JSON.stringify([...nodes.values()].map(({ name, labels, etaMs }) => ({ name, labels, etaMs }))),
+        ]),
       ),
   };
 };

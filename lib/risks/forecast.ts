@@ -22,6 +22,7 @@ export interface Usage {
 }
 
 export const NEAR_SHARE = 0.9;
+export const BURST_SHARE = 0.8;
 const HOUR_MS: Ms = 3_600_000;
 /** No trend is extended by more than this many times its own length. */
 const MAX_REACH = 20;
@@ -33,7 +34,7 @@ const LASTING_SHARE = 0.6;
  * Growth is confirmed when it has lasted that long and an eighth of the time left, or has taken half of the room and reached
  * that share.
  */
-const STORED = { lastingMs: 2 * HOUR_MS, burstShare: 0.8 };
+const STORED = { lastingMs: 2 * HOUR_MS, burstShare: BURST_SHARE };
 const FOLLOWING_LOAD = { lastingMs: 24 * HOUR_MS, burstShare: NEAR_SHARE };
 /** Slopes within this factor are the same growth. */
 const SAME_PACE = 1.25;

@@ -4,12 +4,12 @@ import { limitStep, resourceName } from '#lib/consensus/findings/limits.ts';
 import { message } from '#lib/messages/message.ts';
 import { fingerprint } from '#lib/model/alerts/fingerprint.ts';
 import { roughSpan, usedPercent } from '#lib/model/risks/figures.ts';
-import { LIMIT_WARNINGS, RESOURCES } from '#lib/model/risks/limit.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
+import { RESOURCES } from '#lib/model/risks/limit.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { NEAR_SHARE } from './forecast.ts';
+import { warningsOf } from './limit-alerts.ts';
 import type { Limit } from './limits.ts';
 import type { Risk } from './risk.ts';
 import { FULL_SHARE } from './tracked-limit.ts';
@@ -28,16 +28,6 @@ export const isNear = ({ reading, usedShare, forecast }: Limit, now: Ms): boolea
   return forecast.isConfirmed || (unit !== 'expiry' && (followsLoad !== true || usedShare >= 0.5));
 };
 
-/** The warnings that are about a limit. A released rule has fewer labels than the limit. */
-export const warningsOf = ({ reading: { source, labels }, rule }: Limit): Risk['warnings'] => {
-  if (rule === null) return { names: LIMIT_WARNINGS, labels: { part: '', ...labels } };
-  const { resource: _resource, part: _part, ...subject } = labels;
-  return { names: [rule], labels: source.rule?.labelsOf?.(labels) ?? subject };
-};
-
-export const hasLabels = (labels: Labels, wanted: Labels): boolean =>
-  Object.entries(wanted).every(([name, value]) => (labels[name] ?? '') === value);
-
 const titleOf = ({ reading, usedShare, forecast }: Limit, subject: string, now: Ms): Text => {
   const about = { subject, resource: resourceName(reading.labels) };
   const leftMs = (forecast?.fullAt ?? Infinity) - now;
@@ -47,7 +37,8 @@ const titleOf = ({ reading, usedShare, forecast }: Limit, subject: string, now: 
       : message('limit.expired', about);
   if (usedShare >= FULL_SHARE) return message('limit.full', about);
   const percent = usedPercent({ usedShare });
-  if (forecast === null || leftMs > HORIZON_MS) return message('limit.near', { ...about, percent });
+  if (forecast === null || leftMs <= 0 || leftMs > HORIZON_MS)
+    return message('limit.near', { ...about, percent });
   return message(forecast.isConfirmed ? 'limit.runs-out' : 'limit.may-run-out', {
     ...about,
     leftMs: roughSpan(leftMs),

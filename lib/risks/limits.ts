@@ -1,8 +1,11 @@
 import type { Topology } from '#lib/alerting/node-clusters.ts';
+import { LIMIT_ALERTS } from '#lib/alerting/rules/builtin-rules.ts';
+import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { Samples } from '#lib/infrastructure/sources.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { isHolder, LIMIT_METRICS, RESOURCES } from '#lib/model/risks/limit.ts';
+import { isHolder, LIMIT_METRICS, LIMIT_PAGE, LIMIT_WARNINGS, RESOURCES } from '#lib/model/risks/limit.ts';
 import type { Holder, ReachedLimit } from '#lib/model/risks/limit.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -10,21 +13,23 @@ import { parsePromql } from '#lib/query/promql/promql.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { NEAR_SHARE } from './forecast.ts';
 import type { History } from './history.ts';
+import { alertsByLimit, labelsOfAlert, limitLookup } from './limit-alerts.ts';
+import type { Ruled } from './limit-alerts.ts';
 import { createPlacement } from './placement.ts';
+import type { NodesOf } from './placement.ts';
 import { loadHistories, readLimits, vectorAt } from './readings.ts';
 import type { LimitReading } from './readings.ts';
 import { withoutRepeats } from './repeats.ts';
 import { TrackedLimit } from './tracked-limit.ts';
 import type { Outlook } from './tracked-limit.ts';
+import { unreadCheck } from './unread-limits.ts';
 
 /** All that is known about a limit. */
-export interface Limit extends Outlook {
-  readonly reading: LimitReading;
+export interface Limit extends Outlook, Ruled {
   readonly history: History;
   readonly nodes: readonly NodeId[];
-  /** The rule that warns about it in place of the general ones. */
-  readonly rule: string | null;
   /** What holds the largest part of it; null: not known, or nothing holds much. */
   readonly holder: Holder | null;
 }
@@ -44,6 +49,14 @@ const KEPT_MS: Ms = 600_000;
 const MOVING_MS: Ms = 180_000;
 /** A host has several file systems. One that was full long before a member failed is probably not the member's. */
 const RECENT_MS: Ms = 3_600_000;
+
+/** After a start, every source has been read within this time. */
+const STARTING_MS: Ms = 300_000;
+/** Series of an older turn say nothing about now. */
+const TURN_VALID_MS: Ms = 120_000;
+const OF_FORECASTS: readonly string[] = [LIMIT_PAGE, LIMIT_WARNINGS[1]];
+
+type Alerts = ReadonlyMap<string, readonly AlertStatus[]>;
 
 const ruleOf = ({ source, labels }: LimitReading, { clusters }: Topology): string | null =>
   source.of === 'member'
@@ -68,10 +81,43 @@ export const createLimits = (samples: Samples) => {
   /** With those that were reported lately. */
   const known = new Map<string, Limit>();
   let current: readonly Limit[] = [];
+  let lookup: ((labels: Labels) => Limit[]) | null = null;
+  let turns: { readonly firstAt: Ms; readonly lastAt: Ms } | null = null;
+  /** The labels of the alerts whose limits the last turn couldn't judge. */
+  let unjudged = new Set<string>();
+  const limitsOf = (labels: Labels): Limit[] => (lookup ??= limitLookup(current))(labels);
 
-  function* track(readings: readonly LimitReading[], now: Ms): Task<TrackedLimit[]> {
-    for (const [key, { seenAt }] of tracked)
-      if (now - seenAt > KEPT_MS || now < seenAt) for (const map of [tracked, known]) map.delete(key);
+  /** A file system that was read-only all along is an image. One that turns so when it is full is still full. */
+  const counts = ({ key, isReadOnly, free, allowed }: LimitReading): boolean =>
+    !isReadOnly || (tracked.has(key) && free <= (1 - NEAR_SHARE) * (allowed ?? 0));
+
+  function* findUnjudged(
+    alerts: readonly AlertStatus[],
+    readings: readonly LimitReading[],
+    nodesOf: NodesOf,
+    now: Ms,
+  ): Task<Labels[]> {
+    const { read = [], unread = [] } = Object.groupBy(alerts.map(labelsOfAlert), (labels) =>
+      limitsOf(labels).length > 0 ? 'read' : 'unread',
+    );
+    const learning = read.filter(
+      (labels) =>
+        OF_FORECASTS.includes(labels.alertname ?? '') &&
+        limitsOf(labels).some(({ reading }) => tracked.get(reading.key)?.isLearning(now)),
+    );
+    if (unread.length === 0 || now - (turns?.firstAt ?? now) < STARTING_MS) return [...learning, ...unread];
+    const [isUnread, lastOf] = [yield* unreadCheck(samples, readings, now), limitLookup([...known.values()])];
+    const isHidden = (labels: Labels): boolean => {
+      const last = lastOf(labels)[0]?.reading;
+      // A kubelet reports a volume only while its pod runs.
+      return isUnread(labels, last) || (last?.source.of === 'volume' && nodesOf(last).length > 0);
+    };
+    return [...learning, ...unread.filter(isHidden)];
+  }
+
+  function* track(readings: readonly LimitReading[], alerted: Alerts, now: Ms): Task<TrackedLimit[]> {
+    for (const [key, { seenAt }] of tracked) if (now - seenAt > KEPT_MS || now < seenAt) tracked.delete(key);
+    for (const key of known.keys()) if (!tracked.has(key) && !alerted.has(key)) known.delete(key);
     const limits = readings.map((reading) => {
       const limit = tracked.get(reading.key) ?? new TrackedLimit(reading, now);
       tracked.set(reading.key, limit);
@@ -83,7 +129,10 @@ export const createLimits = (samples: Samples) => {
     yield* loadHistories(samples, loading, now);
     for (const limit of loading) limit.noteLoaded();
     for (const [i, reading] of readings.entries()) {
-      limits[i]?.update(reading, now);
+      const isPaging = alerted
+        .get(reading.key)
+        ?.some(({ rule, state }) => rule === LIMIT_PAGE && state !== 'pending');
+      limits[i]?.update(reading, now, isPaging);
       if (i % 64 === 0) yield;
     }
     return limits;
@@ -91,11 +140,23 @@ export const createLimits = (samples: Samples) => {
 
   return {
     /** Reads and forecasts all limits. Call it every 15 seconds. */
-    *update(topology: Topology, now: Ms): Task<void> {
+    *update(topology: Topology & Pick<Projection, 'alerts'>, now: Ms): Task<void> {
       const all = yield* readLimits(samples, now);
       const unames = (yield* vectorAt(samples, UNAMES, now)).map(({ labels }) => labels);
       const nodesOf = createPlacement(topology, all, unames);
-      const limits = yield* track(withoutRepeats(all, nodesOf, topology), now);
+      const alerts = [...topology.alerts.values().filter(({ rule }) => LIMIT_ALERTS.has(rule))];
+      const ruled =
+        alerts.length === 0 ? [] : all.map((reading) => ({ reading, rule: ruleOf(reading, topology) }));
+      const alerted = alertsByLimit([...ruled, ...known.values()], alerts);
+      const chosen = withoutRepeats(
+        all.filter((each) => counts(each) || alerted.has(each.key)),
+        nodesOf,
+        topology,
+      );
+      // Leaving out one that has an alert would announce its repair.
+      const keys = new Set(chosen.map(({ key }) => key));
+      const kept = all.filter(({ key }) => alerted.has(key) && !keys.has(key));
+      const limits = yield* track([...chosen, ...kept], alerted, now);
       const held = Map.groupBy(
         yield* vectorAt(samples, HELD, now),
         ({ labels }) => `${labels.node} ${labels.resource}`,
@@ -115,13 +176,21 @@ export const createLimits = (samples: Samples) => {
         return canMove && unseenMs > 0 && unseenMs <= MOVING_MS;
       };
       current = [...current, ...known.values().filter(isMoving)];
+      lookup = null;
+      unjudged = new Set((yield* findUnjudged(alerts, all, nodesOf, now)).map(labelsKey));
+      turns = { firstAt: Math.min(turns?.firstAt ?? now, now), lastAt: now };
     },
     current: (): readonly Limit[] => current,
+    /** The limits that an alert with these labels is about. */
+    limitsOf,
+    /** Whether nothing shows that the limit of an alert has room again, so that the alert must not end. */
+    isUnjudged: (labels: Labels, now: Ms): boolean =>
+      turns === null || Math.abs(now - turns.lastAt) > TURN_VALID_MS || unjudged.has(labelsKey(labels)),
     /** The limits that would explain the failure of a node. */
     reached: (now: Ms): ReachedLimit[] =>
-      [...known.values()].flatMap(({ reading: { source, labels }, reachedAt, nodes, holder }) => {
+      [...known.values()].flatMap(({ reading: { key, source, labels }, reachedAt, nodes, holder }) => {
         const { resource, part = '' } = labels;
-        if (reachedAt === null || RESOURCES[resource].breaksMember !== true) return [];
+        if (reachedAt === null || !tracked.has(key) || RESOURCES[resource].breaksMember !== true) return [];
         if (source.of === 'host' && now - reachedAt > RECENT_MS) return [];
         return nodes.map((node) => ({
           node,

@@ -3,11 +3,11 @@ import { silenceState } from '#lib/alerting/silences/silence.ts';
 import type { Silence } from '#lib/alerting/silences/silence.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import { LIMIT_PAGE } from '#lib/model/risks/limit.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { hasLabels, isNear, riskOfLimit, warningsOf } from './limit-risks.ts';
+import { alertsByLimit } from './limit-alerts.ts';
+import { isNear, riskOfLimit } from './limit-risks.ts';
 import type { Limit } from './limits.ts';
 import type { Risk } from './risk.ts';
 
@@ -29,14 +29,6 @@ export const matchersOf = ({ names, labels }: Risk['warnings']): LabelMatcher[] 
 ];
 
 const keyOf = (matchers: readonly LabelMatcher[]): string => matchers.map(matcherText).sort().join();
-
-/** Whether an alert with these labels is about a limit. */
-export const isAbout = (limit: Limit, labels: Labels): boolean => {
-  const warnings = warningsOf(limit);
-  return labels.alertname === LIMIT_PAGE
-    ? hasLabels(labels, { part: '', ...limit.reading.labels })
-    : warnings.names.includes(labels.alertname ?? '') && hasLabels(labels, warnings.labels);
-};
 
 /** Smaller is more urgent. */
 const urgencyOf = ({ acceptance, severity, limit }: ListedRisk): number[] => [
@@ -66,10 +58,12 @@ export const listRisks = (
   projection: Pick<Projection, 'alerts' | 'clusters' | 'nodes'>,
   now: Ms,
 ): ListedRisk[] => {
-  const firing = Map.groupBy(
+  const firing = alertsByLimit(
+    limits,
     // An alert keeps firing for a moment after the repair.
-    projection.alerts.values().filter(({ state, keptSince }) => state !== 'pending' && keptSince == null),
-    ({ rule }) => rule,
+    [...projection.alerts.values()].filter(
+      ({ state, keptSince }) => state !== 'pending' && keptSince == null,
+    ),
   );
   const accepted = new Map(
     silences
@@ -83,9 +77,7 @@ export const listRisks = (
     return { ...risk, severity, acceptance };
   };
   const ofLimits = limits.flatMap((limit) => {
-    const alerts = [LIMIT_PAGE, ...warningsOf(limit).names]
-      .flatMap((name) => firing.get(name) ?? [])
-      .filter(({ rule, labels }) => isAbout(limit, { ...labels, alertname: rule }));
+    const alerts = firing.get(limit.reading.key) ?? [];
     return alerts.length > 0 || isNear(limit, now) ? listed(riskOfLimit(limit, projection, now), alerts) : [];
   });
   return [...ofLimits, ...standing.map((risk) => listed(risk, []))].sort(byUrgency);

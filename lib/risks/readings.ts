@@ -22,12 +22,14 @@ export interface LimitReading {
   readonly free: number;
   /** Null: the source only says what is left. */
   readonly allowed: number | null;
+  readonly isReadOnly: boolean;
 }
 
 const QUERIES = SOURCES.map((source) => ({
   source,
   value: parsePromql(`${source.metric}${source.filter ?? ''}`),
   allowed: source.allowed === undefined ? null : parsePromql(source.allowed),
+  readOnly: source.readOnly === undefined ? null : parsePromql(source.readOnly),
 }));
 
 /** The result of an instant query, if it is a vector. */
@@ -60,6 +62,11 @@ export function* readLimits(samples: Samples, at: Ms): Task<LimitReading[]> {
     if (values.length > 0 && queries.allowed !== null)
       for (const { labels, value } of yield* vectorAt(samples, queries.allowed, at))
         sizes.set(identityOf(source, labels)?.key, value);
+    const readOnly = new Set<string | undefined>();
+    if (values.length > 0 && queries.readOnly !== null)
+      for (const { labels, value } of yield* vectorAt(samples, queries.readOnly, at))
+        // Not `identityOf`: space and inodes share this series.
+        if (value === 1) readOnly.add(labelsKey(source.labelsOf(labels) ?? {}));
     for (const { labels: series, value } of values) {
       const identity = identityOf(source, series);
       if (identity === null) continue;
@@ -69,7 +76,14 @@ export function* readLimits(samples: Samples, at: Ms): Task<LimitReading[]> {
       if (allowed === null ? mustHaveSize : !(allowed > 0)) continue;
       const free = freeOf(source, value, allowed, at);
       if (free < (found.get(identity.key)?.free ?? Infinity))
-        found.set(identity.key, { ...identity, source, series, free, allowed });
+        found.set(identity.key, {
+          ...identity,
+          source,
+          series,
+          free,
+          allowed,
+          isReadOnly: readOnly.has(identity.key),
+        });
     }
   }
   return [...found.values()];

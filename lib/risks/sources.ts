@@ -17,6 +17,8 @@ export interface LimitSource {
   readonly allowed?: string;
   /** PromQL that follows the metric, to leave series out. */
   readonly filter?: string;
+  /** The metric with the same labels that is 1 while nothing can be written. */
+  readonly readOnly?: string;
   /** Null: this series is no limit. */
   readonly labelsOf: (series: Labels) => LimitLabels | null;
   /** A released rule that warns about these limits, and the labels of its alerts. */
@@ -33,7 +35,7 @@ const ofMember = ({ cluster, node, resource = '', part }: Labels): LimitLabels |
 
 /** Images are always full, and the system's own file systems in memory hold nobody's data. */
 const ON_DISK =
-  '{fstype!~"ramfs|devtmpfs|rootfs|overlay|squashfs|iso9660|erofs|nsfs|fuse\\\\.(?:lxcfs|snapfuse|portal)", mountpoint!~"/(?:run|dev|sys|proc|snap|var/lib/kubelet/.+)(?:/.*)?"} unless node_filesystem_readonly == 1';
+  '{fstype!~"ramfs|devtmpfs|rootfs|overlay|squashfs|iso9660|erofs|nsfs|fuse\\\\.(?:lxcfs|snapfuse|portal)", mountpoint!~"/(?:run|dev|sys|proc|snap|var/lib/kubelet/.+)(?:/.*)?"}';
 
 const ofHost = (resource: ResourceId, metric: string, allowed: string): LimitSource => ({
   of: 'host',
@@ -41,6 +43,7 @@ const ofHost = (resource: ResourceId, metric: string, allowed: string): LimitSou
   has: 'free',
   allowed,
   filter: ON_DISK,
+  readOnly: 'node_filesystem_readonly',
   labelsOf: ({ job, instance, host, mountpoint: part }) => ({
     ...present({ job, instance, host, part }),
     resource,
@@ -48,9 +51,11 @@ const ofHost = (resource: ResourceId, metric: string, allowed: string): LimitSou
 });
 
 const ofKernel = (resource: ResourceId, metric: string, allowed: string): LimitSource => ({
-  ...ofHost(resource, metric, allowed),
+  of: 'host',
+  metric,
   has: 'used',
-  filter: '',
+  allowed,
+  labelsOf: ofHost(resource, metric, allowed).labelsOf,
 });
 
 /** A volume keeps its history when its pod moves to another kubelet. */

@@ -1,7 +1,7 @@
 import { RESOURCES } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { createForecaster, NEAR_SHARE } from './forecast.ts';
+import { BURST_SHARE, createForecaster, NEAR_SHARE } from './forecast.ts';
 import type { Forecast } from './forecast.ts';
 import { History } from './history.ts';
 import type { LimitReading } from './readings.ts';
@@ -16,6 +16,12 @@ export interface Outlook {
 }
 
 export const FULL_SHARE = 0.995;
+/** A page that began above this share ends only when much has been freed, or the use is below it. */
+const BRIM_SHARE = 0.99;
+/** Less room than this share is noise of a file system that is simply full. */
+const LEAST_ROOM = 0.001;
+/** A trend is found again within this time after a gap in the readings. */
+const LEARNING_MS: Ms = 300_000;
 /** Some systems allocate their logs in files of this size, and fail when the next one doesn't fit. */
 const SEGMENT_BYTES = 64 * 2 ** 20;
 /** A member may fail between two readings. */
@@ -40,6 +46,8 @@ export class TrackedLimit {
   reading: LimitReading;
   /** When it was last read. */
   seenAt: Ms;
+  /** Since when it has been read without a gap. */
+  #readSince: Ms;
   outlook: Outlook = { allowed: 0, usedShare: 0, forecast: null, reachedAt: null };
   /** Whether the history has the stored samples. */
   isLoaded = false;
@@ -49,7 +57,7 @@ export class TrackedLimit {
 
   constructor(reading: LimitReading, at: Ms) {
     this.reading = reading;
-    this.seenAt = at;
+    this.seenAt = this.#readSince = at;
     this.#forecast = createForecaster(this.history, RESOURCES[reading.labels.resource]);
   }
 
@@ -59,30 +67,52 @@ export class TrackedLimit {
     this.#forecast = createForecaster(this.history, RESOURCES[this.reading.labels.resource]);
   }
 
-  update(reading: LimitReading, now: Ms): void {
+  /** Whether it may still be growing as it did before a gap, such as a stop of Quorate or a step of the clock. */
+  isLearning(now: Ms): boolean {
+    const { forecast, usedShare } = this.outlook;
+    return now - this.#readSince < LEARNING_MS && usedShare >= BURST_SHARE && forecast?.isConfirmed !== true;
+  }
+
+  /** @param isPaging whether its page fires, which outlasts a restart and the history */
+  update(reading: LimitReading, now: Ms, isPaging = false): void {
+    if (now - this.seenAt > READ_MS) this.#readSince = now;
     this.reading = reading;
     this.seenAt = now;
     const { free, labels } = reading;
     this.history.add(now, -free);
-    const { low } = this.history.range();
+    const { low, high } = this.history.range();
     const allowed = reading.allowed ?? Math.max(0, -low, free);
     const usedShare = allowed > 0 ? 1 - free / allowed : Number(reading.source.has !== 'expiry');
     const { unit } = RESOURCES[labels.resource];
     const isFull = usedShare >= FULL_SHARE;
+    const mostFree = -low;
     /** One that has always been this full, such as a partition for booting, is no news. */
-    const hasFilled = allowed > 0 && 1 + low / allowed < Math.min(usedShare - 0.01, FULL_SHARE);
+    const hasFilled =
+      allowed > 0 &&
+      (1 - mostFree / allowed < Math.min(usedShare - 0.01, FULL_SHARE) ||
+        (mostFree >= LEAST_ROOM * allowed && free < mostFree / 2));
+    const lacksSegment = usedShare >= NEAR_SHARE && unit === 'bytes' && free <= SEGMENT_BYTES;
+    // Growth also stops when the writer has failed.
+    const hasNoRoom =
+      isFull || lacksSegment || reading.isReadOnly || (usedShare >= BRIM_SHARE && free <= -2 * high);
 
     let forecast: Forecast | null = null;
     if (unit === 'expiry')
-      forecast = { fullAt: now + 1000 * free, isConfirmed: usedShare >= RENEWED_SHARE, since: now };
-    else if (isFull && hasFilled)
+      forecast = {
+        fullAt: now + 1000 * free,
+        isConfirmed: usedShare >= RENEWED_SHARE || (isPaging && free <= 0),
+        since: now,
+      };
+    else if ((isFull && hasFilled) || (isPaging && hasNoRoom))
       forecast = { fullAt: now, isConfirmed: true, since: this.outlook.forecast?.since ?? now };
-    else forecast = steadied(this.#forecast({ free, allowed }, now), this.outlook.forecast, now);
+    else {
+      const next = steadied(this.#forecast({ free, allowed }, now), this.outlook.forecast, now);
+      // Growth that has paged needs no second proof after a gap, unless room was made meanwhile.
+      forecast =
+        next !== null && isPaging && usedShare >= BURST_SHARE ? { ...next, isConfirmed: true } : next;
+    }
 
-    const isTight =
-      isFull ||
-      (usedShare >= NEAR_SHARE && unit === 'bytes' && free <= SEGMENT_BYTES) ||
-      (forecast !== null && forecast.fullAt - now <= READ_MS);
+    const isTight = isFull || lacksSegment || (forecast !== null && forecast.fullAt - now <= READ_MS);
     if (isTight && hasFilled) this.#tight = { at: now, free };
     // The last reading of a member that has failed stays for a while, and a crash may free a little.
     const isFreed = usedShare < NEAR_SHARE && free > 2 * this.#tight.free;

@@ -38,6 +38,7 @@ export const quorate = (): Watcher => {
       labels: { resource: 'disk' },
       series: {},
       allowed: SIZE,
+      isReadOnly: false,
       free: (1 - usedShare) * SIZE,
     }) as const;
   const limit = new TrackedLimit(readingOf(0), EPOCH);
@@ -47,16 +48,18 @@ export const quorate = (): Watcher => {
     threshold: thresholdOf(expr)?.value ?? Number.NaN,
     alert: createAlert(forMs, keepFiringForMs),
   }));
+  let isPaging = false;
   return (at, usedShare) => {
-    limit.update(readingOf(usedShare), EPOCH + at);
+    limit.update(readingOf(usedShare), EPOCH + at, isPaging);
     const { forecast } = limit.outlook;
     const leftSeconds = forecast?.isConfirmed === true ? (forecast.fullAt - EPOCH - at) / 1000 : Infinity;
     const firing = rules.filter(({ alert, isOfShare, threshold }) =>
       alert(at, isOfShare ? usedShare > threshold : leftSeconds < threshold),
     );
+    isPaging = firing.some(({ severity }) => severity === 'critical');
     return {
       isFiring: firing.length > 0,
-      isPaging: firing.some(({ severity }) => severity === 'critical'),
+      isPaging,
       fullAt: forecast && forecast.fullAt - EPOCH,
     };
   };

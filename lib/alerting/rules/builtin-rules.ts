@@ -1,4 +1,5 @@
 import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
+import { LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 import { MISSING_DATA } from '#lib/model/alerts/rule-annotations.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
@@ -255,3 +256,10 @@ export const builtinGroups = (systems: ReadonlySet<string>): RuleGroup[] => [
   builtinRules,
   ...systemRules.flatMap(({ ids, group }) => (ids.some((id) => systems.has(id)) ? group : [])),
 ];
+
+/** The names of the built-in alerts about limits. */
+export const LIMIT_ALERTS: ReadonlySet<string> = new Set([
+  LIMIT_PAGE,
+  ...LIMIT_WARNINGS,
+  ...DECLARED_RULES.values().flatMap(({ name, limit }) => (limit === undefined ? [] : [name])),
+]);

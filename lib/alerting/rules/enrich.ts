@@ -10,14 +10,13 @@ import { message } from '#lib/messages/message.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { runbookPath } from '#lib/model/alerts/runbooks.ts';
-import { LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
 import { SERVICE_ALERT } from '#lib/model/service.ts';
 import type { Text } from '#lib/model/text.ts';
 import { namesBy, titleIn } from '#lib/model/titles.ts';
 import type { NameOf, Naming, Titles } from '#lib/model/titles.ts';
 
 import type { Enrich } from './alerting.ts';
-import { BUILTIN_IDS, DECLARED_RULES } from './builtin-rules.ts';
+import { BUILTIN_IDS, LIMIT_ALERTS } from './builtin-rules.ts';
 import type { Alert } from './rule.ts';
 
 type Known = Topology & Partial<Pick<Projection, 'incidents'>>;
@@ -40,11 +39,6 @@ export interface EnrichOptions {
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
 const OF_OUR_ACCESS = ['WriteCheckFailing', 'LoginRefused', 'ReadingsMissing'];
-const OF_LIMITS: ReadonlySet<string> = new Set([
-  LIMIT_PAGE,
-  ...LIMIT_WARNINGS,
-  ...DECLARED_RULES.values().flatMap(({ name, limit }) => (limit === undefined ? [] : [name])),
-]);
 const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 
 /** The cause of the incident whose host, rack or zone a node has failed with. */
@@ -78,7 +72,7 @@ const unreadOf = ({ members }: ClusterStatus, { nodes }: Topology): Text[] =>
  */
 export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }: EnrichOptions): Enrich => {
   const limitOf = ({ labels, ruleId }: Alert): ToldRisk | null =>
-    BUILTIN_IDS.has(ruleId) && OF_LIMITS.has(labels.alertname ?? '') ? (riskOf?.(labels) ?? null) : null;
+    BUILTIN_IDS.has(ruleId) && LIMIT_ALERTS.has(labels.alertname ?? '') ? (riskOf?.(labels) ?? null) : null;
   /** Thousands of alerts may quote the same sentence. */
   const byTitles = new WeakMap<Titles, WeakMap<Text, string>>();
   const textOf = (text: Text): string => {

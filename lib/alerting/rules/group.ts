@@ -13,7 +13,7 @@ import type { Task } from '#lib/model/task.ts';
 
 import { endAlerts, evaluateAlerts } from './alerting.ts';
 import type { AlertTransition, Doubt, Observed, Enrich, Templates } from './alerting.ts';
-import { declarationOf } from './builtin-rules.ts';
+import { LIMIT_ALERTS, declarationOf } from './builtin-rules.ts';
 import { conditionsOf } from './conditions.ts';
 import { WARM_UP_MS } from './inheritance.ts';
 import { withoutName } from './labelset.ts';
@@ -63,6 +63,8 @@ export interface GroupSurroundings {
   readonly runsSince?: Ms;
   /** Absent: it isn't known, as in unit tests of rules. */
   readonly monitored?: Monitored | undefined;
+  /** Whether the limit that an alert is about can't be judged now. */
+  readonly isLimitUnjudged?: ((labels: Labels) => boolean) | undefined;
   /** Absent: Quorate has never been stopped, and there are no other replicas. */
   readonly inheritance?: Inheritance | undefined;
   /** Absent: alerts don't wait for observers, as in unit tests of rules. */
@@ -139,7 +141,7 @@ function* observe(
 const doubtOf = (
   rule: Rule,
   at: Ms,
-  { query, inheritance, sourcesOf, monitored, runsSince = -Infinity }: GroupSurroundings,
+  { query, inheritance, sourcesOf, monitored, isLimitUnjudged, runsSince = -Infinity }: GroupSurroundings,
 ): Doubt => {
   function* vectorAt(expr: string, when: Ms): Task<readonly VectorSample[]> {
     return vectorOf(yield* query(expr, when));
@@ -148,11 +150,13 @@ const doubtOf = (
   const check = inheritance && new SampleCheck(rule, at, vectorAt, inheritance);
   const isWorse = createWorseCheck(rule, at, vectorAt);
   const isLost = monitored && declarationOf(rule) && createLostCheck(at, vectorAt, monitored);
+  const isOfLimit = LIMIT_ALERTS.has(declarationOf(rule)?.name ?? '');
   return function* doubt(alert) {
     if (isObserverAwaited(alert, at - runsSince)) return 'unobserved';
     if (isUnobserved !== undefined && (yield* isUnobserved(alert))) return 'unobserved';
     if (isWorse !== null && (yield* isWorse(alert))) return 'worse';
     if (isLost !== undefined && (yield* isLost(alert))) return 'unobserved';
+    if (isOfLimit && alert.state === 'firing' && isLimitUnjudged?.(alert.labels) === true) return 'unknown';
     return check !== undefined && (yield* check.lacksSamples(alert)) ? 'unknown' : null;
   };
 };

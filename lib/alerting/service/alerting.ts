@@ -43,6 +43,7 @@ import { variantsOf } from '../rules/overrides/variants.ts';
 import type { EnrichOptions } from '../rules/enrich.ts';
 import { repeatsOf } from '../rules/repeats.ts';
 import { createExpressions } from '../rules/service/expressions.ts';
+import type { GroupSurroundings } from '../rules/group.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
 import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
@@ -115,6 +116,7 @@ export interface AlertingOptions {
   readonly projection: () => Projection;
   readonly naming: () => Naming;
   readonly riskOf?: EnrichOptions['riskOf'];
+  readonly isLimitUnjudged?: GroupSurroundings['isLimitUnjudged'];
   /** For what rules record. */
   readonly appender: Appender;
   /** For the series that built-in rules read, which recording rules must not crowd out. */
@@ -143,7 +145,7 @@ const routed = ({ notify, externalLabels, self }: AlertsConfig): unknown => [
 
 /** Where alerts come from: our own rules, and other programs. Both store their transitions in the same way. */
 const createSources = (
-  { clock, log, scheduler, appender, projection, canary, duty, pause }: AlertingOptions,
+  { clock, log, scheduler, appender, projection, canary, duty, pause, isLimitUnjudged }: AlertingOptions,
   {
     config,
     ...parts
@@ -172,6 +174,7 @@ const createSources = (
     variantsOf: (rule) => variantsOf(rule, projection),
     repeatsOf: (rule) => repeatsOf(rule, projection),
     monitored: projection,
+    isLimitUnjudged,
     write: (values, stale, at) => appender.append({ at, values, stale }),
     afterEvaluation: ({ source, name }, at) =>
       source === 'builtin' && name === builtinRules.name

@@ -11,7 +11,7 @@ import type { Scheduler } from '#lib/runtime/scheduler.ts';
 
 import { riskOfLimit } from '../limit-risks.ts';
 import { createLimits, seriesOf } from '../limits.ts';
-import { isAbout, listRisks, matchersOf } from '../listing.ts';
+import { listRisks, matchersOf } from '../listing.ts';
 import type { ListedRisk } from '../listing.ts';
 import type { Risk } from '../risk.ts';
 import { shownLimit } from '../shown.ts';
@@ -135,9 +135,10 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
     service,
     /** The risk that an alert with these labels is about; null: none. */
     ofAlert: (labels: Labels): Risk | null => {
-      const limit = limits.current().find((each) => isAbout(each, labels));
+      const [limit] = limits.limitsOf(labels);
       return limit === undefined ? null : riskOfLimit(limit, projection(), clock.wall());
     },
+    isUnjudged: (labels: Labels): boolean => limits.isUnjudged(labels, clock.wall()),
     /** @param onReached gets the limits that would explain a failure, after each turn */
     run: (
       appender: Appender,

@@ -76,6 +76,9 @@ export const watched = (topology: Projection = topologyOf({})) => {
       }
     },
     restart: (): void => void (limits = createLimits(samples.selection)),
+    /** Time passes without any reading, as during a stop or a step of the clock. */
+    skip: (minutes: number): void => void (now += minutes * 60_000),
+    isUnjudged: (labels: Labels): boolean => limits.isUnjudged(labels, now),
     now: (): Ms => now,
     limits: () => limits.current(),
     reached: () => limits.reached(now),

@@ -42,6 +42,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly variantsOf?: GroupSurroundings['variantsOf'];
   readonly repeatsOf?: GroupSurroundings['repeatsOf'];
   readonly monitored?: () => Monitored;
+  readonly isLimitUnjudged?: GroupSurroundings['isLimitUnjudged'];
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
   /** Runs after each evaluation of a group, in the same way. */
@@ -301,6 +302,7 @@ export class RuleManager {
         repeatsOf: this.#options.repeatsOf,
         inheritance: this.#inheritance,
         monitored: this.#options.monitored?.(),
+        isLimitUnjudged: this.#options.isLimitUnjudged,
         sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),
       }),

@@ -3,6 +3,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { severityOf } from '../rules/severity-label.ts';
 import { escalatesAt, isWithheld } from './escalation.ts';
 import type { ResponseChecks } from './escalation.ts';
+import { severityRank } from './message-severity.ts';
 import { isReportedIn, knowsFiring, latestDelivery, rangAt, reportedIn } from './notification-log.ts';
 import type { Delivery, NotificationLogEntry } from './notification-log.ts';
 import type { Resolution, Resolutions } from './resolutions.ts';
@@ -51,6 +52,8 @@ export interface Notification {
   readonly at: Ms;
   /** Firing alerts, and resolved ones if the integration has `sendResolved`. */
   readonly alerts: readonly RoutedAlert[];
+  /** See `isLesserChange`. */
+  readonly isLesser?: true;
 }
 
 /** What decides about the messages of an alert besides its routes. */
@@ -117,6 +120,19 @@ export const owed = (
   const { receiver, repeatIntervalMs } = group.route;
   const isDueAgain = at - rangAt(lastDelivery) >= repeatIntervalMs && isOnCall(receiver, at) !== false;
   return isDueAgain && own.some(({ id }) => acknowledgedUntil(id) <= at) ? message : null;
+};
+
+/** Whether a message only adds less severe alerts or resolutions to one that was accepted. A repeat is meant to ring. */
+export const isLesserChange = (
+  { memory: { lastDelivery: last }, route }: Group,
+  message: readonly RoutedAlert[],
+  at: Ms,
+): boolean => {
+  if (last === null || at - last.at >= route.repeatIntervalMs) return false;
+  const known = new Set(last.firing).difference(new Set(last.resolved));
+  const firing = message.filter(({ endsAt }) => endsAt === null);
+  const worst = firing.reduce((max, alert) => Math.max(max, severityRank(alert)), 0);
+  return firing.length > 0 && firing.every((alert) => known.has(alert.id) || severityRank(alert) < worst);
 };
 
 /** The alerts of a group that the next message reports, as far as it is due. An end is only news to those who heard of the start, or should have. */

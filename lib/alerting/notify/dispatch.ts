@@ -6,6 +6,7 @@ import {
   firstWaitMs,
   groupOf,
   isDue,
+  isLesserChange,
   isUrgent,
   nextFlushOf,
   noteResolutions,
@@ -232,7 +233,15 @@ export const createDispatcher = (
     const notifications =
       message === null
         ? []
-        : [{ key: notificationKey(group.memory, message), group: group.memory, at: now, alerts: message }];
+        : [
+            {
+              key: notificationKey(group.memory, message),
+              group: group.memory,
+              at: now,
+              alerts: message,
+              ...(isLesserChange(group, message, now) && { isLesser: true as const }),
+            },
+          ];
     noteResolutions(group, notifications[0], integration?.sendResolved === true, checks, now);
     const lastDelivery = deliveryOf(group, audible, now);
     group.untold.clear();

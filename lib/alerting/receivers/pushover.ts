@@ -11,6 +11,7 @@ import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts
 const MAX_TITLE = 250;
 const MAX_MESSAGE = 1024;
 const EMERGENCY = 2;
+const HIGH = 1;
 const NORMAL = 0;
 const PRIORITIES = { critical: EMERGENCY, error: EMERGENCY, warning: NORMAL, info: NORMAL };
 
@@ -66,9 +67,10 @@ export const pushover = defineReceiverType({
     withoutEffect: [],
     essential: ['user_key', 'token'],
   },
-  request: (settings, message, write) => {
+  request: (settings, message, write, _at, _key, isLesser) => {
     const usual = message.status === 'firing' ? PRIORITIES[messageSeverity(message)] : NORMAL;
-    const given = Number(write(settings.priority) ?? usual);
+    // An emergency would ring again for somebody who has confirmed the outage.
+    const given = Number(write(settings.priority) ?? (isLesser ? Math.min(usual, HIGH) : usual));
     const priority = Number.isInteger(given) ? given : NORMAL;
     // Pushover refuses an empty message.
     const text =

@@ -168,6 +168,7 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
    * Renders a notification.
    * @param at when it is sent, for templates that say how long ago something was
    * @param dedupKey the same for all messages of a group, or of one of its pages; absent: it is derived from the message
+   * @param isLesser the receiver already knows the most severe alerts of the message
    * @throws ZodError if the settings are invalid
    * @throws SettingError if they give no destination for this message
    */
@@ -176,6 +177,7 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
     message: WebhookPayload,
     at: Ms,
     dedupKey?: string,
+    isLesser?: boolean,
   ) => ReceiverRequest;
 }
 
@@ -197,17 +199,25 @@ export const defineReceiverType = <
       write: Writer,
       at: Ms,
       dedupKey: string,
+      isLesser: boolean,
     ) => ReceiverRequest;
   },
 ): ReceiverType<Kind, Key> => ({
   ...definition,
-  request: (settings, message, at, dedupKey = dedupKeyOf(message.externalURL, message.groupKey)) =>
+  request: (
+    settings,
+    message,
+    at,
+    dedupKey = dedupKeyOf(message.externalURL, message.groupKey),
+    isLesser = false,
+  ) =>
     definition.request(
       definition.settings.parse(settings),
       message,
       createWriter(message, at, sharedSettings.parse(settings).templateFiles),
       at,
       dedupKey,
+      isLesser,
     ),
 });
 

@@ -18,6 +18,8 @@ export interface Delivery extends Pick<
   readonly dedupKey?: string | undefined;
   /** Absent: the group has only its first page. */
   readonly paging?: Paging | undefined;
+  /** The integration already knows its most severe alerts. */
+  readonly isLesser?: boolean | undefined;
   /** Null or absent: the message neither updates another nor is updated. */
   readonly incident?: IncidentMessage | null;
 }

@@ -68,6 +68,7 @@ export const createNotificationSender = (connector = createConnector(), pushKeys
       delivery.message,
       Date.now(),
       delivery.paging?.key ?? delivery.dedupKey,
+      delivery.isLesser,
     );
     if ('mail' in request) return sendMail(request, delivery, signal);
     const submit: Submit = async (change) => {

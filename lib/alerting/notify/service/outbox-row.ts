@@ -33,7 +33,8 @@ export interface Routing {
 
 /** A message as it is stored. Those of earlier versions have only the webhook's fields. */
 export type StoredMessage = WebhookPayload &
-  Pick<NotificationLogEntry, 'integration' | 'dedupKey'> & { readonly paging?: Paging };
+  Pick<NotificationLogEntry, 'integration' | 'dedupKey'> &
+  Pick<Notification, 'isLesser'> & { readonly paging?: Paging };
 
 export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
@@ -104,6 +105,7 @@ export const outboxRow = (
         ),
         integration: group.integration,
         dedupKey: group.dedupKey,
+        isLesser: notification.isLesser,
         ...(isPager && { paging: integration.sendResolved ? paging : { ...paging, closes: [] } }),
       }),
       alerts: alerts.map((alert) => alert.id),

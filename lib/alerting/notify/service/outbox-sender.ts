@@ -307,10 +307,13 @@ export class OutboxSender {
     const { sender, links, signal, duty, incidentMessageOf } = this.#options;
     try {
       const isOnce = duty === undefined || (duty.standing() === 'sole' && !this.#inherited.has(row.key));
-      const { integration: _id, dedupKey, paging, ...stored } = storedMessageIn(row);
+      const { integration: _id, dedupKey, paging, isLesser, ...stored } = storedMessageIn(row);
       const message = withLink(isOnce ? stored : mayRepeat(stored), row, links);
       const incident = incidentMessageOf(row);
-      return await sender.send({ ...integration, message, key: row.key, dedupKey, paging, incident }, signal);
+      return await sender.send(
+        { ...integration, message, key: row.key, dedupKey, paging, isLesser, incident },
+        signal,
+      );
     } catch (cause) {
       this.#report(cause);
       return THREW;

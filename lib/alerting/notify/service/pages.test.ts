@@ -23,7 +23,7 @@ const sentFields = z.object({
   event_action: z.string().optional(),
   event_type: z.string().optional(),
   message_type: z.string().optional(),
-  priority: z.string().optional(),
+  priority: z.coerce.string().optional(),
   payload: z.object({ severity: z.string() }).optional(),
 });
 
@@ -49,6 +49,7 @@ const PAGERS = {
   PagerDuty: (url: string) => ({ pagerduty_configs: [{ routing_key: 'k', url }] }),
   'version 1 of PagerDuty': (url: string) => ({ pagerduty_configs: [{ service_key: 'k', url }] }),
   Opsgenie: (url: string) => ({ opsgenie_configs: [{ api_key: 'k', api_url: url }] }),
+  Pushover: (url: string) => ({ pushover_configs: [{ user_key: 'u', token: 't', api_url: url }] }),
   VictorOps: (url: string) => ({ victorops_configs: [{ api_key: 'k', routing_key: 'r', api_url: url }] }),
 };
 
@@ -84,6 +85,7 @@ const start = async (t: TestContext, pager: keyof typeof PAGERS, grouping: objec
     return pagerAfter(vendor.requests);
   };
   return {
+    priorities: () => vendor.requests.map(({ body }) => sentFields.parse(body).priority),
     fire: (alerts: readonly Labels[], messages = 1) => post(alerts, 600_000, messages),
     resolve: (alerts: readonly Labels[], messages = 1) => post(alerts, 0, messages),
     restart: async (keys = grouping): Promise<void> => {
@@ -147,4 +149,11 @@ test('a page is closed although its route has come to group in another way', asy
   await restart({});
   await fire([], 2);
   assert.equal((await resolve([down('a'), down('elsewhere')], 3)).open, 0);
+});
+
+test('Pushover gets an emergency for what is critical and new, and none for a warning or a recovery beside it', async (t) => {
+  const { fire, resolve, priorities } = await start(t, 'Pushover', BY_INCIDENT);
+  for (const alert of [down('a'), AT_RISK, LOST]) await fire([alert]);
+  await resolve([LOST]);
+  assert.deepEqual(priorities(), ['2', '1', '2', '1']);
 });

@@ -28,9 +28,13 @@ export type Places = ReturnType<typeof createPlaces>;
 /** Keys that are accepted but have no effect, by the path of their mapping. `*` stands for any index. */
 export type InertKeys = Readonly<Record<string, readonly string[]>>;
 
+/** @param place may be a name such as `valueOf`, which every object inherits */
+const inertAt = (inertKeys: InertKeys, place: string): readonly string[] =>
+  (Object.hasOwn(inertKeys, place) ? inertKeys[place] : undefined) ?? [];
+
 const isInert = (path: Path, inertKeys: InertKeys): boolean => {
   const mapping = path.slice(0, -1).map((step) => (typeof step === 'number' ? '*' : String(step)));
-  return inertKeys[mapping.join('.')]?.includes(String(path.at(-1))) === true;
+  return inertAt(inertKeys, mapping.join('.')).includes(String(path.at(-1)));
 };
 
 /** Removes keys without effect from a parsed document, with one warning for each kind of key. */
@@ -43,7 +47,7 @@ const setAsideInert = (document: Document, inertKeys: InertKeys, places: Places)
       return;
     }
     if (!isMap(at)) return;
-    for (const key of inertKeys[name] ?? []) {
+    for (const key of inertAt(inertKeys, name)) {
       if (!at.has(key)) continue;
       const id = `${name}.${key}`;
       if (!warned.has(id))

@@ -142,6 +142,7 @@ test('an unknown key is named even without a value', () => {
   ]);
   calm('global:\n  scrape_interval:\n  external_labels:\n    any:\nrule_files:\ntracing:');
   started('tracing:\n  constructor:\n    keys:');
+  assert.match(refusal('valueOf:\n  a:'), /unknown key valueOf/);
   assert.equal(typeof Object.keys, 'function');
 });
 

@@ -144,7 +144,7 @@ export const createLimits = (samples: Samples) => {
       const all = yield* readLimits(samples, now);
       const unames = (yield* vectorAt(samples, UNAMES, now)).map(({ labels }) => labels);
       const nodesOf = createPlacement(topology, all, unames);
-      const alerts = [...topology.alerts.values().filter(({ rule }) => LIMIT_ALERTS.has(rule))];
+      const alerts = [...topology.alerts.values()].filter(({ rule }) => LIMIT_ALERTS.has(rule));
       const ruled =
         alerts.length === 0 ? [] : all.map((reading) => ({ reading, rule: ruleOf(reading, topology) }));
       const alerted = alertsByLimit([...ruled, ...known.values()], alerts);

@@ -1,6 +1,8 @@
 import { clientAddressOf, reportsSources, takesWrites } from '#lib/consensus/readings/adapter.ts';
 import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { addressAt, listedAddresses } from '#lib/consensus/readings/client-addresses.ts';
+import { groupMeant } from '#lib/consensus/readings/eligible-statements.ts';
+import { text } from '#lib/consensus/readings/statement.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { CLIENT_CHECK, CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
@@ -10,7 +12,7 @@ import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 
 import { clientAccessOf } from './monitor-config.ts';
 import type { ClusterConfig } from './monitor-config.ts';
-import type { Circumstances } from './plan.ts';
+import type { Circumstances, Found } from './plan.ts';
 
 /** A member with its liveness probe. */
 export interface ProbedMember {
@@ -27,13 +29,45 @@ export const hasReadCheck = (adapter: Adapter | null): boolean =>
   (adapter.clients?.hasRead === true ||
     Object.values(adapter.endpoints).every((endpoint) => 'path' in endpoint || 'protocol' in endpoint));
 
+/** Whether a member that was found as a neighbor of another is known to belong. The user vouches for the seeds. */
+export const isProven = (
+  member: NonNullable<Found['members']>[number],
+  seeds: readonly HostPort[],
+): boolean => member.isProven === true || (member.address !== null && seeds.includes(member.address));
+
+/** The members that may get a write. Another cluster may answer at an address that was listed, or whose port was guessed. */
+const ownMembers = (
+  { name, seeds }: ClusterConfig,
+  adapter: Adapter,
+  members: readonly ProbedMember[],
+  { leader, found, known = () => ({}) }: Circumstances,
+): ProbedMember[] => {
+  const groupOf = (node: NodeId | null): string | null =>
+    node === null ? null : text(known(name, node).groupId);
+  const meant =
+    groupOf(leader(name)) ??
+    groupMeant(
+      members.flatMap(({ live }) => groupOf(live.node) ?? []),
+      null,
+    );
+  const neighbors = adapter.listsNeighbors === true ? (found(name)?.members ?? []) : null;
+  return members.filter(({ address, live: { node } }) => {
+    if ((groupOf(node) ?? meant) !== meant) return false;
+    if (seeds.length === 0 || seeds.includes(address)) return true;
+    if (neighbors !== null)
+      return neighbors.some((each) => each.address === address && isProven(each, seeds));
+    return node === leader(name) || known(name, node).role != null;
+  });
+};
+
 /** The checks that use a cluster as its clients do: one for each member, and the write check if there is one. */
 export const clientProbes = (
   cluster: ClusterConfig,
   adapter: Adapter,
   members: readonly ProbedMember[],
-  { leader, isPrimary, known = () => ({}) }: Circumstances,
+  circumstances: Circumstances,
 ): ProbeSpec[] => {
+  const { leader, isPrimary, known = () => ({}) } = circumstances;
   const { name, scheme, writeCheck, readIntervalMs } = cluster;
   const database = cluster.database?.name ?? cluster.access.database;
   const { clients } = adapter;
@@ -92,16 +126,25 @@ export const clientProbes = (
         ...(clients?.needsRole === true && { isLeader: node === leader(name) }),
       }),
     );
-  const writers = serving.filter(({ node }) => takesWrites(adapter, known(name, node)));
+  if (writeCheck === undefined) return checks;
+  const own = ownMembers(cluster, adapter, members, circumstances);
+  const isOwn = (node: NodeId): boolean => own.some(({ live }) => live.node === node);
+  // A write at another member would fail, and be taken for an outage.
+  if (
+    writeCheck.address === null &&
+    members.some(({ live }) => live.node === leader(name) && !isOwn(live.node))
+  )
+    return checks;
+  const writers = serving.filter(({ node }) => isOwn(node) && takesWrites(adapter, known(name, node)));
   const leading = writers.find(({ node }) => node === leader(name));
   // Where members list no address for clients, the write check must still run, if only to report that.
   const isStandIn = ({ live }: ProbedMember): boolean =>
-    writeCheck?.address != null ||
+    writeCheck.address !== null ||
     known(name, live.node).clientPort === 0 ||
     (clients?.hasOwnLogin !== true && known(name, live.node).members != null);
-  const standIn = members.find(isStandIn);
+  const standIn = (writeCheck.address === null ? own : members).find(isStandIn);
   const first = leading ?? writers[0] ?? (standIn && { node: standIn.live.node, address: standIn.address });
-  if (writeCheck === undefined || first === undefined) return checks;
+  if (first === undefined) return checks;
   // A write of our own could stop the replication that a standby receives.
   if (reportsSources(adapter) && isPrimary?.(name) === false) return checks;
   const isAlone = writeCheck.address !== null || (clients?.writers === 'leader' && leading !== undefined);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
 import { toNodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
@@ -141,4 +142,37 @@ clusters:
   assert.deepEqual(nodesWithout(), ['web-1', 'web-2']);
   assert.deepEqual(nodesWithout('web-1'), ['web-2']);
   assert.deepEqual(nodesWithout('web-1', 'web-2'), ['web-1', 'web-2']);
+});
+
+test('a write goes to no member that has yet to show that it belongs', () => {
+  const writesOf = (
+    system: string,
+    leader: string,
+    known: Readonly<Record<string, Fields>>,
+    proven: string[] = [],
+  ) =>
+    plan(
+      `clusters: [{ name: db, system: ${system}, seeds: ['a:1'], write_check: {}, basic_auth: { username: q, password: p } }]`,
+      {
+        leader: () => toNodeId(leader),
+        known: (_cluster, node) => known[node] ?? {},
+        found: () => ({
+          system,
+          errors: {},
+          members: ['a:1', 'b:1', 'c:1', 'd:1'].map((id) => ({
+            ...{ id, otherId: null, name: null, address: toHostPort(id) },
+            ...(proven.includes(id) && { isProven: true }),
+          })),
+        }),
+      },
+    ).probes.flatMap(({ target, node }) =>
+      target.kind === 'client' && target.write ? [node, ...target.others] : [],
+    );
+  const [own, foreign] = [
+    { role: 'peer', groupId: 'g' },
+    { role: 'peer', groupId: 'h' },
+  ];
+  assert.deepEqual(writesOf('galera', 'a:1', { 'a:1': own, 'b:1': foreign, 'c:1': own }), ['a:1', 'c:1']);
+  assert.deepEqual(writesOf('mysql', 'b:1', { 'b:1': { role: 'leader' } }), []);
+  assert.deepEqual(writesOf('mysql', 'b:1', { 'b:1': { role: 'leader' } }, ['b:1']), ['b:1']);
 });

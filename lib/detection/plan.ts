@@ -70,6 +70,8 @@ export interface Found {
         readonly name: string | null;
         /** Null: the member isn't serving yet, or advertises no valid address. */
         readonly address: HostPort | null;
+        /** Where members list only their neighbors: it has shown that it belongs. Earlier releases didn't ask for that. */
+        readonly isProven?: true | undefined;
       }[]
     | null;
   readonly errors: Readonly<Record<string, string>>;

@@ -22,7 +22,9 @@ export const createNeeds = (plan: ClusterPlan, adapter: Adapter, knownOf: (node:
     const address = probed == null ? null : adapter.clients?.addressOf?.(toHostPort(probed), known, []);
     const listed =
       known.clientAddresses === undefined ? '' : JSON.stringify([known.memberId, known.clientAddresses]);
-    return `${needed(node)}${address ?? ''}${listed}${takesWrites(adapter, known)}`;
+    // A write goes only to a member that has told whose it is.
+    const told = plan.writeCheck === undefined ? '' : JSON.stringify([known.role != null, known.groupId]);
+    return `${needed(node)}${address ?? ''}${listed}${takesWrites(adapter, known)}${told}`;
   };
   const planned = new Map(plan.members.map(({ node }) => [node, allNeeded(node)]));
   return {

@@ -1,11 +1,14 @@
 import { MAX_LISTED } from '#lib/consensus/readings/rules.ts';
 import { text } from '#lib/consensus/readings/statement.ts';
+import { isProven } from '#lib/detection/plan-clients.ts';
 import type { Found } from '#lib/detection/plan.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import { parseHostPort } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
+import { belongs, review } from './kinship.ts';
+import type { Ask, Server } from './kinship.ts';
 import type { SeedAnswer } from './query-seed.ts';
 
 type Members = NonNullable<Found['members']>;
@@ -33,22 +36,47 @@ const addressOf = ({ id }: MemberSeen): HostPort[] => {
 const isOwnEntry = ({ otherId }: MemberSeen): boolean => otherId !== null;
 
 /**
- * An address becomes a member once a server of the same cluster has answered there, unless that is a member at another address.
- * Such an address, and one without an answer, is tried again ever more rarely.
+ * An address becomes a member once the server there has proved that it belongs, unless that is a member at another address.
+ * Any other address is tried again ever more rarely.
  */
 export const createNeighbors = (
   seeds: readonly HostPort[],
-  ask: (address: HostPort) => Promise<SeedAnswer>,
+  askSeed: (address: HostPort) => Promise<SeedAnswer>,
   clock: Pick<Clock, 'mono'>,
 ): Neighbors => {
   const tried = new Map<HostPort, { readonly at: Ms; readonly retryMs: Ms }>();
+  /** The same for members without a proof, and which of them had answered. */
+  let reviewed = { at: -Infinity, retryMs: RETRY_MS, answering: '' };
 
-  const askIfDue = async (address: HostPort): Promise<Extract<SeedAnswer, { ok: true }> | null> => {
+  const ask: Ask = async (address) => {
+    const answer = await askSeed(address);
+    return answer.ok ? { ...answer, address } : null;
+  };
+  const askAll = async (addresses: readonly HostPort[]): Promise<Server[]> =>
+    (await Promise.all(addresses.map(ask))).filter((server) => server !== null);
+  const askIfDue: Ask = async (address) => {
     const { at = -Infinity, retryMs = RETRY_MS / 2 } = tried.get(address) ?? {};
     if (clock.mono() - at < retryMs) return null;
     tried.set(address, { at: clock.mono(), retryMs: Math.min(MAX_RETRY_MS, 2 * retryMs) });
-    const answer = await ask(address);
-    return answer.ok ? answer : null;
+    return ask(address);
+  };
+
+  /** Takes proven members out of `unproven`. @returns those of another cluster */
+  const reviewIfDue = async (
+    members: readonly HostPort[],
+    unproven: Set<HostPort>,
+    answering: ReadonlySet<HostPort>,
+  ): Promise<HostPort[]> => {
+    const now = members.filter((address) => answering.has(address)).join();
+    const isNews = now !== reviewed.answering;
+    if (unproven.size === 0 || clock.mono() - reviewed.at < (isNews ? RETRY_MS : reviewed.retryMs)) return [];
+    reviewed = { at: clock.mono(), retryMs: Math.min(MAX_RETRY_MS, 2 * reviewed.retryMs), answering: now };
+    const { doubted = [], proven = [] } = Object.groupBy(await askAll(members), ({ address }) =>
+      unproven.has(address) ? 'doubted' : 'proven',
+    );
+    const { own, foreign } = await review(doubted, proven, ask);
+    for (const { address } of own) unproven.delete(address);
+    return foreign.map(({ address }) => address);
   };
 
   return {
@@ -59,6 +87,7 @@ export const createNeighbors = (
           ? seeds.map((seed) => [seed, null])
           : known.flatMap(({ address, otherId }) => (address === null ? [] : [[address, otherId]])),
       );
+      const unproven = new Set(known?.flatMap((each) => (isProven(each, seeds) ? [] : (each.address ?? []))));
       /** Where each process has answered. */
       const places = new Map<string | null, HostPort>();
       /** The addresses to try, and whether only a replica can be meant there. */
@@ -69,11 +98,16 @@ export const createNeighbors = (
         for (const entry of entries)
           for (const address of addressOf(entry)) {
             if (isOwnEntry(entry) && !places.has(entry.otherId)) places.set(entry.otherId, address);
-            if (!open.has(address) && open.size < MAX_LISTED) open.set(address, entry.isLearner);
+            if (open.has(address) || open.size < MAX_LISTED)
+              open.set(address, entry.isLearner && open.get(address) !== false);
           }
       };
       note(listed);
       const answering = new Set(places.values());
+      for (const address of await reviewIfDue([...members.keys()], unproven, answering))
+        members.delete(address);
+      /** The proven members that answer. They are asked only once there is a server to compare them with. */
+      let witnesses: Server[] | undefined;
       for (const [address, isReplica] of open) {
         if (answering.has(address)) continue;
         const answer = await askIfDue(address);
@@ -81,6 +115,11 @@ export const createNeighbors = (
         if (answer.fields.groupId != null && groupId !== null && text(answer.fields.groupId) !== groupId)
           continue;
         const place = places.get(answer.self) ?? address;
+        if (!members.has(place) && !members.has(address) && !seeds.includes(address)) {
+          witnesses ??= await askAll([...members.keys()].filter((each) => !unproven.has(each)));
+          if (!(await belongs(answer, witnesses, ask))) continue;
+          witnesses.push(answer);
+        }
         // A seed may be a name that follows the primary, so it gives way once both addresses are members.
         const [kept, other] =
           members.has(address) && seeds.includes(place) && !seeds.includes(address)
@@ -91,8 +130,14 @@ export const createNeighbors = (
         else members.delete(other);
       }
       for (const address of tried.keys())
-        if (!open.has(address) || answering.has(address)) tried.delete(address);
-      return [...members].map(([address, otherId]) => ({ id: address, otherId, name: null, address }));
+        if (!open.has(address) || (answering.has(address) && members.has(address))) tried.delete(address);
+      return [...members].map(([address, otherId]) => ({
+        id: address,
+        otherId,
+        name: null,
+        address,
+        ...(!unproven.has(address) && { isProven: true }),
+      }));
     },
   };
 };

@@ -33,6 +33,7 @@ export const foundShape = z.object({
         otherId: z.string().nullable(),
         name: z.string().nullable(),
         address: hostPort.nullable(),
+        isProven: z.literal(true).optional(),
       }),
     )
     .max(MAX_LISTED)

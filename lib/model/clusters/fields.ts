@@ -114,6 +114,11 @@ export interface DeclaredFields {
   followerCount: number;
   /** The hosts of the replicas that it sends its log to, monitored or not. */
   replicaHosts: Texts;
+  /** For each server that it is set up to replicate from: the address, and after a space the `serverId` that it found there. */
+  upstreams: Texts;
+  /** The id by which its replicas know it. Servers of other clusters may have the same, unless it is a UUID. */
+  serverId: string;
+  isWritable: boolean;
   /** It has no leader that we see, but needs a majority. */
   needsMajority: boolean;
   /** Each writer with its replicas. The list with the highest `shardsEpoch` counts. */

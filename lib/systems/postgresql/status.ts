@@ -198,14 +198,17 @@ const neighborsOf = ({ port, standby, senders }: Row): Neighbors => {
   const { receiver = null, hasSource = false } = standby ?? {};
   return {
     port,
-    source: hasSource
-      ? {
-          host: receiver?.host ?? standby?.host ?? '',
-          port: receiver?.port ?? Number(standby?.port ?? DEFAULT_PORT),
-          isHeard: receiver?.status === 'streaming',
-          lastHeardMs: receiver?.silentMs == null ? null : Math.max(0, Math.round(receiver.silentMs)),
-        }
-      : null,
+    sources: hasSource
+      ? [
+          {
+            id: '',
+            host: receiver?.host ?? standby?.host ?? '',
+            port: receiver?.port ?? Number(standby?.port ?? DEFAULT_PORT),
+            isHeard: receiver?.status === 'streaming',
+            lastHeardMs: receiver?.silentMs == null ? null : Math.max(0, Math.round(receiver.silentMs)),
+          },
+        ]
+      : [],
     replicaHosts: (senders ?? []).flatMap(({ host, isStandby }) => (isStandby ? (host ?? 'localhost') : [])),
   };
 };

@@ -15,9 +15,10 @@ import { STATES, statesBeside, writesBeside } from './states.ts';
 const BEHIND_SECONDS = 10;
 
 /** A server's own status: see `status.ts`. */
-const status: Rules<'isWritable' | 'own' | 'origins' | 'hasHistory' | 'clients' | WaitingField> = {
+const status: Rules<'own' | 'origins' | 'hasHistory' | 'clients' | WaitingField> = {
   denial: { json: 'denial' },
   memberId: { json: 'id' },
+  serverId: { json: 'serverId' },
   nativeRole: { json: 'role' },
   isWritable: { json: 'isWritable' },
   role: [

@@ -91,20 +91,17 @@ const semiSyncOf = ({ settings, semiSync }: Readings) => {
 };
 
 const neighborsOf = (
-  { settings, replicas, lastHeardMs }: Readings,
-  [first, ...others]: readonly NamedRow[],
+  { server, settings, replicas, lastHeardMs }: Readings,
+  channels: readonly NamedRow[],
 ): Neighbors => ({
   port: Number(settings.port),
-  // The sources of one replica may well belong to different clusters.
-  source:
-    first === undefined || others.length > 0
-      ? null
-      : {
-          host: first.source_host ?? '',
-          port: Number(first.source_port),
-          isHeard: first.replica_io_running === 'Yes' && lastHeardMs !== null,
-          lastHeardMs,
-        },
+  sources: channels.map((row) => ({
+    host: row.source_host ?? '',
+    port: Number(row.source_port),
+    id: (server.uuid === undefined ? row.source_server_id?.replace(/^0$/, '') : row.source_uuid) ?? '',
+    isHeard: row.replica_io_running === 'Yes' && lastHeardMs !== null,
+    lastHeardMs,
+  })),
   replicaHosts: replicas.map((client) => client.replace(/:\d+$/, '')),
 });
 
@@ -133,6 +130,7 @@ export const statusOf = (readings: Readings): object => {
   return {
     // A copy of a data directory has the same UUID.
     id: `${settings.server_id}@${settings.hostname}:${settings.port}${server.uuid === undefined ? '' : `/${server.uuid}`}`,
+    serverId: server.uuid ?? settings.server_id,
     role: isReplica ? 'replica' : 'source',
     isWritable,
     io,

@@ -58,7 +58,7 @@ const FULL_EVALUATION_MS = 1000;
 /** Outcomes without any response. Every other outcome shows that the network works. */
 const NO_ANSWER: readonly ProbeAnswer['outcome'][] = ['timeout', 'unreachable'];
 const isAnswered = ({ outcome, isRepeated, hold }: ProbeAnswer): boolean =>
-  !NO_ANSWER.includes(outcome) && isRepeated !== true && hold === undefined;
+  !NO_ANSWER.includes(outcome) && isRepeated !== true && (hold === undefined || outcome === 'ok');
 
 const emitStart = (output: Output, past: Past | null, boot: string): void => {
   output.restore(past === null ? emptyProjection : projectionFromJson(past.projection));

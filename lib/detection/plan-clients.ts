@@ -3,6 +3,7 @@ import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { addressAt, listedAddresses } from '#lib/consensus/readings/client-addresses.ts';
 import { groupMeant } from '#lib/consensus/readings/eligible-statements.ts';
 import { text } from '#lib/consensus/readings/statement.ts';
+import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { CLIENT_CHECK, CLIENT_ENDPOINT, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
@@ -67,7 +68,7 @@ export const clientProbes = (
   members: readonly ProbedMember[],
   circumstances: Circumstances,
 ): ProbeSpec[] => {
-  const { leader, isPrimary, known = () => ({}) } = circumstances;
+  const { leader, isPrimary, known = (): Fields => ({}) } = circumstances;
   const { name, scheme, writeCheck, readIntervalMs } = cluster;
   const database = cluster.database?.name ?? cluster.access.database;
   const { clients } = adapter;

@@ -5,6 +5,7 @@ import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { createQueuedProber } from '#lib/systems/service/probers.ts';
+import { probeEverySecond } from '#lib/systems/testdata/every-second.ts';
 
 import { serveTcp } from './testdata/greeting-servers.ts';
 
@@ -60,4 +61,35 @@ test('an endpoint that answers 404 is asked again: soon if it has worked, and al
     for (; now < 100_000; now += 10_000) await new Promise((done) => void prober.probe(false, done));
     assert.equal(seen.connections, requests);
   }
+});
+
+test('a request without credentials that is denied, and one over a rate limit, are held back', async (t) => {
+  for (const [status, requests] of [
+    [403, 2],
+    [429, 5],
+    [503, 40],
+  ] as const) {
+    const { address, seen } = await serveTcp(t, (socket) =>
+      socket.once('data', () => socket.end(`HTTP/1.1 ${status} X\r\nconnection: close\r\n\r\n`)),
+    );
+    await probeEverySecond(
+      { kind: 'http', url: `http://${address}/`, status: [], body: null, access: OPEN_ACCESS },
+      40,
+    );
+    assert.equal(seen.connections, requests);
+  }
+});
+
+test('a command that Redis refuses is held back, and its reply stands', async (t) => {
+  const reply = '+OK\r\n-NOPERM this user has no permissions\r\n';
+  let requests = 0;
+  const { address } = await serveTcp(t, (socket) =>
+    socket.once('data', () => ((requests += 1), socket.end(reply))),
+  );
+  const port = Number(address.split(':')[1]);
+  const bodies = await probeEverySecond(
+    { kind: 'tcp', host: '127.0.0.1', port, send: 'CONFIG GET save\r\n' },
+    40,
+  );
+  assert.deepEqual([new Set(bodies), requests], [new Set([reply]), 2]);
 });

@@ -104,19 +104,17 @@ export const review = async (
     ({ members }) => members?.flatMap(({ id, isLearner }) => (isLearner ? id : [])) ?? [],
   );
   const rest = unproven.filter((each) => !own.includes(each));
-  // A member sends its log to that host, but this server follows one that isn't linked to the members.
-  const isMistaken = (server: Server): boolean =>
-    guessed.includes(server.address) &&
-    rest.some((other) => upstreamsOf(server).some(({ address }) => address === other.address));
+  // A member sends its log to that host, but this server follows another that is alive.
+  const mistaken: Server[] = [];
+  for (const server of rest.filter(({ address }) => guessed.includes(address)))
+    for (const { address } of upstreamsOf(server))
+      if (address !== null && (await ask(address)) !== null) mistaken.push(server);
   const isUnrelated = (server: Server): boolean =>
     isPrimary(server) && own.some((member) => isPrimary(member) && shareHistory(server, member) === false);
-  const foreign = await linkedTo(
-    rest.filter((each) => isMistaken(each) || isUnrelated(each)),
-    rest,
-    ask,
+  const foreign = await linkedTo([...mistaken, ...rest.filter(isUnrelated)], rest, ask);
+  const promoted = rest.filter(
+    (each) =>
+      isPrimary(each) && !foreign.includes(each) && own.some((member) => shareHistory(each, member) === true),
   );
-  const related = rest.filter(
-    (each) => !foreign.includes(each) && own.some((member) => shareHistory(each, member)),
-  );
-  return { own: [...own, ...related], foreign };
+  return { own: [...own, ...promoted], foreign };
 };

@@ -177,3 +177,9 @@ test('a saved member that has replaced the only seed is the primary', async () =
   await explore('b:1');
   assert.deepEqual(proven(), ['b:1', 'down:1']);
 });
+
+test('a saved replica of another cluster leaves even if its source was never a member', async () => {
+  assert.deepEqual(await setUp(['orders:1'], NEIGHBORS, ['orders:1', 'shared:1']).explore('orders:1'), [
+    'orders:1',
+  ]);
+});

@@ -46,20 +46,17 @@ const ofMysql = (
 const ofPostgresql = (id: number, { source, isLinked = true, isPromoted = false }: Server) => {
   const host = `10.77.0.${source}`;
   const primary = {
-    ...{
-      position: 256,
-      walFile: `0000000${isPromoted ? 2 : 1}${'0'.repeat(16)}`,
-      promotedAt: isPromoted ? 255 : null,
-    },
+    wal: { position: 256, walFile: `0000000${isPromoted ? 2 : 1}${'0'.repeat(16)}` },
     ...{ standbyNames: '', synchronousCommit: 'on', isReadOnly: false, waiting: null },
   };
   const standby = {
-    ...{ received: 256, replayed: 256, isPaused: false, delay: '0', wait: null },
+    ...{ isPaused: false, delay: '0', wait: null },
     ...{ hasSource: true, hasArchive: false, host, port: '1', name: 'walreceiver' },
     receiver: isLinked ? { pid: 1, status: 'streaming', timeline: 1, host, port: 1, silentMs: null } : null,
   };
   const row = {
     startedAt: id,
+    replay: { received: id === 1 ? null : 256, replayed: isPromoted ? 255 : 256 },
     version: '18',
     address: null,
     port: 1,
@@ -67,7 +64,7 @@ const ofPostgresql = (id: number, { source, isLinked = true, isPromoted = false 
     primary: null,
     standby: null,
   };
-  const files = { control: { systemId: '7', timeline: 1 }, wal: null };
+  const files = { systemId: '7', timeline: 1, wal: null };
   return JSON.stringify(
     postgresqlStatus({ ...row, ...(source === undefined ? { primary } : { standby }) }, files),
   );
@@ -182,6 +179,11 @@ test('a restart of Quorate forgets neither a primary that is down nor that it wa
   );
 });
 
+test('a replica that knows the former source by another address isn’t hidden either', () => {
+  const step = said(mysql, 3, (id, tMs) => (id === 3 ? { source: 9, isLinked: tMs < 0 } : failover(id, tMs)));
+  assert.match(step, /point n3 at n2/);
+});
+
 test('a former source that has returned read-only stays so', () => {
   assert.match(
     said(mysql, 2, (id, tMs) => failover(id, tMs) ?? (tMs > 9000 ? { isReadOnly: true } : null)),
@@ -198,7 +200,7 @@ test('after a split, the step says which server has which writes', () => {
   );
   assert.match(split(postgresql, {}, {}), /can’t tell which writes/);
   assert.match(split(mysql, { gtids: '0-1-12' }, { gtids: '0-2-10' }), /n1 \(0-1-10…\); n2 \(0-2-…\)/);
-  assert.match(split(mysql, {}, { gtids: '0-2-10' }), /read_only on at n1, .* only n2 has .*: 0-2-…/);
+  assert.match(split(mysql, {}, { gtids: '0-2-10' }), /read_only on at n1, .* only n2 has .* \(0-2-…\)/);
   assert.match(split(mysql, {}, { gtids: '' }), /the same transactions/);
   assert.match(split(redis, {}, {}), /can’t tell which writes/);
 });

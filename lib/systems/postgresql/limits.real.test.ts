@@ -6,7 +6,7 @@ import { Client } from 'pg';
 import { NO_POSTGRES, startPostgres } from '#bench/harness/postgres.ts';
 import { eventually } from '#bench/harness/wait.ts';
 
-import { LIMITS_QUERY, reportOf } from './limits.ts';
+import { limitsQuery, reportOf } from './limits.ts';
 
 const MIB = 2 ** 20;
 
@@ -17,7 +17,7 @@ void test('a role without privileges learns what holds the WAL', { skip: NO_POST
   const report = async (at = url) => {
     const client = new Client(at);
     await client.connect();
-    const results = [await client.query(LIMITS_QUERY).finally(() => client.end())].flat();
+    const results = [await client.query(limitsQuery(true)).finally(() => client.end())].flat();
     return reportOf(results.at(-1)?.rows[0]?.usage);
   };
   const ids = { resource: 'transaction-ids', part: '', free: 1_944_483_647, allowed: 1_944_483_647 };

@@ -13,13 +13,15 @@ const bytes = (name: string): string => `pg_size_bytes(${setting(name)})`;
 /**
  * One row with one JSON value, for PostgreSQL 10 and later. It needs no privileges, and reads no table of a user. Without
  * privileges, `backend_type` is hidden, so clients are the sessions that have a database and a user.
+ * @param hasWal false: the server refuses to tell its WAL position, so what holds WAL isn't known
  */
-export const LIMITS_QUERY = `SET LOCAL statement_timeout = 2000; SET LOCAL search_path = pg_catalog;
+export const limitsQuery = (hasWal: boolean): string =>
+  `SET LOCAL statement_timeout = 2000; SET LOCAL search_path = pg_catalog;
 WITH wal AS (
-  SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END AS lsn
+  SELECT ${hasWal ? 'CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END' : 'NULL::pg_lsn'} AS lsn
 ), slots AS (
   SELECT slot_name AS name, active, lsn - restart_lsn AS held FROM pg_replication_slots, wal
-  WHERE restart_lsn IS NOT NULL ORDER BY held DESC LIMIT 5
+  WHERE lsn - restart_lsn IS NOT NULL ORDER BY held DESC LIMIT 5
 ), archive AS (
   SELECT last_failed_wal AS failed, last_archived_wal AS archived FROM pg_stat_archiver
   WHERE last_failed_time > coalesce(last_archived_time, '-infinity')
@@ -53,7 +55,7 @@ SELECT json_build_object(
 
 const UsageSchema = z.object({
   isStandby: z.boolean(),
-  position: z.number(),
+  position: z.number().nullable(),
   segmentBytes: z.number(),
   maxWalBytes: z.number(),
   areSlotsBounded: z.boolean(),
@@ -95,7 +97,7 @@ const transactionIds = ({ oldest, ...usage }: Usage): LimitSeen[] => {
 /** A segment's name has its timeline, and its position in two halves. The history of a timeline is archived too, and has none. */
 const unarchivedBytes = ({ archive, position, segmentBytes }: Usage): number => {
   const [, name] = /\b[\dA-F]{8}([\dA-F]{16})/.exec(`${archive?.failed} ${archive?.archived}`) ?? [];
-  return name === undefined ? 0 : position - segmentStart(name, segmentBytes);
+  return name === undefined || position === null ? 0 : position - segmentStart(name, segmentBytes);
 };
 
 /** The segment that is being written is kept anyway. */
@@ -123,7 +125,7 @@ export const SERIES = {
   unarchived: 'quorate_postgresql_unarchived_bytes',
 } as const;
 
-/** Converts the value of `LIMITS_QUERY`. @throws if it is something else */
+/** Converts the value of `limitsQuery`. @throws if it is something else */
 export const reportOf = (value: unknown): ClientReport => {
   const usage = UsageSchema.parse(value);
   const { clients, maxClients, isStandby } = usage;
@@ -134,7 +136,9 @@ export const reportOf = (value: unknown): ClientReport => {
       ...walHolders(usage),
     ],
     risks: risksOf(usage),
-    [SERIES.slots]: Math.max(0, ...(usage.slots ?? []).map(({ held }) => held)),
-    [SERIES.unarchived]: unarchivedBytes(usage),
+    ...(usage.position !== null && {
+      [SERIES.slots]: Math.max(0, ...(usage.slots ?? []).map(({ held }) => held)),
+      [SERIES.unarchived]: unarchivedBytes(usage),
+    }),
   };
 };

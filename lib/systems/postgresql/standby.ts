@@ -46,7 +46,7 @@ export const standbyRules: Rules<StandbyField> = {
   standby: { field: 'stream', map: { streaming: 'ready' }, mapDefault: 'detached' },
   stillSince: {
     derive: ({ appliedIndex, stream, isPaused, observedAt }, before) => {
-      if (stream == null) return null;
+      if (stream == null || appliedIndex == null) return null;
       const isSame =
         appliedIndex === before.appliedIndex && stream === before.stream && isPaused === before.isPaused;
       return Number((isSame ? before.stillSince : null) ?? observedAt ?? 0);
@@ -73,7 +73,7 @@ export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary)
   if (isStreaming) return replayed < Number(primary.commitIndex) ? [{ words: at, state: SILENT_STREAM }] : [];
   // An archive may get the next file only much later.
   if (own.stream === 'no primary_conninfo') return [];
-  if (own.term != null && own.term !== primary.term)
+  if (own.term != null && primary.term != null && own.term !== primary.term)
     return [{ words: `timeline: ${text(own.term)}`, state: OTHER_TIMELINE }];
   return received < Number(primary.firstIndex ?? 0) ? [{ words: at, state: WAL_REMOVED }] : [];
 };
@@ -81,6 +81,6 @@ export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary)
 /** Where the timelines have forked. Only the server that was promoted knows, until it restarts. */
 export const writesBeside: NonNullable<Adapter['writesBeside']> = (own, others) => {
   const [newer, older, third] = [own, ...others].sort((a, b) => Number(b.term) - Number(a.term));
-  const isFork = third === undefined && Number(newer?.term) === Number(older?.term ?? Number.NaN) + 1;
+  const isFork = third === undefined && older?.term != null && Number(newer?.term) === Number(older.term) + 1;
   return isFork && typeof newer?.promotedAt === 'number' ? lsnOf(newer.promotedAt) : null;
 };

@@ -42,6 +42,17 @@ export const STATES: StateTable = {
     read: { json: 'isDelayed', map: { true: 'set', false: null } },
     values: { set: { ...KEPT_BEHIND, meaning: 'state.delayed' } },
   },
+  status: {
+    read: { json: 'isPartial', map: { true: 'partly refused', false: null } },
+    values: {
+      'partly refused': {
+        ...WORKING,
+        is: 'deliberate',
+        mayLast: true,
+        meaning: 'state.postgresql.partly-refused',
+      },
+    },
+  },
   default_transaction_read_only: {
     read: { json: 'isReadOnly', map: { true: 'on', false: 'off' } },
     values: {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { NO_POSTGRES } from '#bench/harness/postgres.ts';
 import { eventually } from '#bench/harness/wait.ts';
 
-import { STATUS_QUERY } from './status.ts';
+import { statusQuery } from './status.ts';
 import { set, startPrimary, startStandby } from './testdata/servers.ts';
 
 void test(
@@ -12,7 +12,7 @@ void test(
   { skip: NO_POSTGRES },
   async (t) => {
     const standby = await startStandby(t, await startPrimary(t));
-    const query = STATUS_QUERY.slice(STATUS_QUERY.indexOf('SELECT '));
+    const query = statusQuery([]).replace(/^.*?; (?=SELECT )/, '');
     // Nothing listens at the sockets in this folder.
     for (const [conninfo, host, port] of [
       ['postgres://u:1234@%2Fnone/db', '%2Fnone', null],

@@ -17,61 +17,97 @@ const CONNINFO = `regexp_replace(current_setting('primary_conninfo'), 'password 
 /** What comes before the host in a URL. The lookahead keeps a login from being taken for host and port. */
 const IN_URL = '^postgres[a-z]*://(?:[^/]*@)?(?![^/]*@)';
 
-/** What changes all the time, for PostgreSQL 12 and later. It reads only shared memory, and needs `pg_monitor`. */
-export const STATUS_QUERY = message(
-  2000,
-  `CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') AND pg_has_role('pg_read_all_settings', 'USAGE') THEN json_build_object(
-  'startedAt', (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint,
-  'version', current_setting('server_version'),
-  'address', host(inet_server_addr()),
-  'port', current_setting('port')::int,
-  'primary', CASE WHEN NOT pg_is_in_recovery() THEN json_build_object(
-    'position', pg_current_wal_flush_lsn() - '0/0',
-    'walFile', pg_walfile_name(pg_current_wal_lsn()),
-    'promotedAt', CASE WHEN pg_last_wal_receive_lsn() IS NOT NULL THEN pg_last_wal_replay_lsn() - '0/0' END,
-    'standbyNames', current_setting('synchronous_standby_names'),
-    'synchronousCommit', current_setting('synchronous_commit'),
-    'isReadOnly', CASE WHEN current_setting('default_transaction_read_only')::bool THEN (
-      SELECT source IN ('configuration file', 'command line') FROM pg_settings WHERE name = 'default_transaction_read_only'
-    ) ELSE false END,
-    'waiting', (
-      SELECT json_build_object('event', wait_event, 'id', concat(pid, ' ', xact_start)) FROM pg_stat_activity
-      WHERE wait_event ~* '^(SyncRep|WALSync|WALWrite(Lock)?)$' AND backend_type = 'client backend' ORDER BY xact_start LIMIT 1
-    )
-  ) END,
-  'standby', CASE WHEN pg_is_in_recovery() THEN json_build_object(
-    'received', pg_last_wal_receive_lsn() - '0/0',
-    'replayed', pg_last_wal_replay_lsn() - '0/0',
-    'isPaused', pg_is_wal_replay_paused(),
-    'delay', current_setting('recovery_min_apply_delay'),
-    'wait', (SELECT wait_event FROM pg_stat_activity WHERE backend_type = 'startup'),
-    'hasSource', ${CONNINFO} <> '',
-    'hasArchive', current_setting('restore_command') <> '',
-    'host', coalesce(${parameter('host(?:addr)?', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}([^:/?,]+)')),
-    'port', coalesce(${parameter('port', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}[^:/?,]+:([0-9]+)')),
-    'name', coalesce(${parameter('application_name', CONNINFO)}, nullif(current_setting('cluster_name'), ''), 'walreceiver'),
-    'receiver', (
-      SELECT json_build_object('pid', pid, 'status', status, 'timeline', received_tli, 'host', sender_host, 'port', sender_port,
-        'silentMs', extract(epoch FROM clock_timestamp() - last_msg_receipt_time) * 1000)
-      FROM pg_stat_wal_receiver
-    )
-  ) END,
-  'senders', (
+const onPrimary = (value: string): string => `CASE WHEN NOT pg_is_in_recovery() THEN ${value} END`;
+const onStandby = (value: string): string => `CASE WHEN pg_is_in_recovery() THEN ${value} END`;
+
+/** The values that a managed server may refuse. Each is an expression that works by itself. */
+export const PARTS = {
+  position: onPrimary(`json_build_object(
+    'position', pg_current_wal_flush_lsn() - '0/0', 'walFile', pg_walfile_name(pg_current_wal_lsn()))`),
+  // After a promotion, these stay where the recovery has ended.
+  replay: `json_build_object('received', pg_last_wal_receive_lsn() - '0/0', 'replayed', pg_last_wal_replay_lsn() - '0/0')`,
+  pause: onStandby('pg_is_wal_replay_paused()'),
+  receiver: onStandby(`(
+    SELECT json_build_object('pid', pid, 'status', status, 'timeline', received_tli, 'host', sender_host, 'port', sender_port,
+      'silentMs', extract(epoch FROM clock_timestamp() - last_msg_receipt_time) * 1000)
+    FROM pg_stat_wal_receiver
+  )`),
+  senders: `(
     SELECT json_agg(json_build_object('name', application_name, 'host', host(client_addr), 'state', state, 'sync', sync_state,
       'isStandby', replay_lsn IS NOT NULL AND NOT EXISTS (
         SELECT FROM pg_replication_slots WHERE active_pid = pid AND slot_type = 'logical'
       )) ORDER BY application_name, client_addr)
     FROM pg_stat_replication
-  )
+  )`,
+  waiting: onPrimary(`(
+    SELECT json_build_object('event', wait_event, 'id', concat(pid, ' ', xact_start)) FROM pg_stat_activity
+    WHERE wait_event ~* '^(SyncRep|WALSync|WALWrite(Lock)?)$' AND backend_type = 'client backend' ORDER BY xact_start LIMIT 1
+  )`),
+  wait: onStandby(`(SELECT wait_event FROM pg_stat_activity WHERE backend_type = 'startup')`),
+  // To copy, rename, move or drop a database, a statement locks it, and waits five seconds for its sessions to end. Unless ours
+  // are the last, leaving wouldn't help. Reading `pg_locks` holds up other sessions, so that comes last.
+  isInTheWay: `CASE WHEN EXISTS (
+    SELECT FROM pg_stat_activity WHERE state = 'active' AND pid <> pg_backend_pid() AND application_name <> 'quorate'
+    AND query ~* '(create|alter|drop)[[:space:]]+database'
+  ) THEN EXISTS (
+    SELECT FROM pg_locks l JOIN pg_database d ON d.oid = l.objid
+    WHERE classid = 'pg_database'::regclass AND d.datname = current_database() AND granted AND mode IN ('ShareLock', 'AccessExclusiveLock')
+    AND NOT EXISTS (
+      SELECT FROM pg_stat_activity a
+      WHERE datid = d.oid AND backend_type = 'client backend' AND application_name <> 'quorate' AND a.pid <> l.pid
+    )
+  ) END`,
+} as const;
+export type Part = keyof typeof PARTS;
+
+export const partQuery = (part: Part): string => message(2000, PARTS[part]);
+
+/** Shows that the server is alive while it refuses its status. */
+export const PING_QUERY = 'SELECT 1';
+
+/** What changes all the time, for PostgreSQL 12 and later. It reads only shared memory, and needs `pg_monitor`. */
+export const statusQuery = (without: readonly Part[]): string => {
+  const of = (part: Part): string => (without.includes(part) ? 'NULL' : PARTS[part]);
+  return message(
+    2000,
+    `CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') AND pg_has_role('pg_read_all_settings', 'USAGE') THEN json_build_object(
+  'startedAt', (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint,
+  'version', current_setting('server_version'),
+  'address', host(inet_server_addr()),
+  'port', current_setting('port')::int,
+  'isInTheWay', ${of('isInTheWay')},
+  'replay', ${of('replay')},
+  'primary', CASE WHEN NOT pg_is_in_recovery() THEN json_build_object(
+    'wal', ${of('position')},
+    'standbyNames', current_setting('synchronous_standby_names'),
+    'synchronousCommit', current_setting('synchronous_commit'),
+    'isReadOnly', CASE WHEN current_setting('default_transaction_read_only')::bool THEN (
+      SELECT source IN ('configuration file', 'command line') FROM pg_settings WHERE name = 'default_transaction_read_only'
+    ) ELSE false END,
+    'waiting', ${of('waiting')}
+  ) END,
+  'standby', CASE WHEN pg_is_in_recovery() THEN json_build_object(
+    'isPaused', ${of('pause')},
+    'delay', current_setting('recovery_min_apply_delay'),
+    'wait', ${of('wait')},
+    'hasSource', ${CONNINFO} <> '',
+    'hasArchive', current_setting('restore_command') <> '',
+    'host', coalesce(${parameter('host(?:addr)?', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}([^:/?,]+)')),
+    'port', coalesce(${parameter('port', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}[^:/?,]+:([0-9]+)')),
+    'name', coalesce(${parameter('application_name', CONNINFO)}, nullif(current_setting('cluster_name'), ''), 'walreceiver'),
+    'receiver', ${of('receiver')}
+  ) END,
+  'senders', ${of('senders')}
 ) END`,
-);
+  );
+};
 
 /** What needs the disk, and so is read only once in a session. `pg_wal` may have very many files, hence the short timeout. */
 export const FILE_QUERIES = {
-  control: message(
+  systemId: message(500, '(pg_control_system()).system_identifier::text'),
+  timeline: message(
     500,
-    `json_build_object('systemId', (pg_control_system()).system_identifier::text,
-    'timeline', greatest((pg_control_checkpoint()).timeline_id, (pg_control_recovery()).min_recovery_end_timeline))`,
+    'greatest((pg_control_checkpoint()).timeline_id, (pg_control_recovery()).min_recovery_end_timeline)',
   ),
   wal: message(
     500,
@@ -81,9 +117,7 @@ export const FILE_QUERIES = {
 } as const;
 
 const Standby = z.object({
-  received: z.number().nullable(),
-  replayed: z.number().nullable(),
-  isPaused: z.boolean(),
+  isPaused: z.boolean().nullable(),
   delay: z.string(),
   wait: z.string().nullable(),
   hasSource: z.boolean(),
@@ -103,10 +137,7 @@ const Standby = z.object({
     .nullable(),
 });
 const Primary = z.object({
-  position: z.number(),
-  walFile: z.string(),
-  /** Null: it hasn't been a standby since it started. */
-  promotedAt: z.number().nullish(),
+  wal: z.object({ position: z.number(), walFile: z.string() }).nullable(),
   standbyNames: z.string(),
   synchronousCommit: z.string(),
   isReadOnly: z.boolean(),
@@ -117,6 +148,7 @@ const Row = z.object({
   version: z.string(),
   address: z.string().nullable(),
   port: z.number(),
+  replay: z.object({ received: z.number().nullable(), replayed: z.number().nullable() }).nullable(),
   primary: Primary.nullable(),
   standby: Standby.nullable(),
   senders: z
@@ -135,7 +167,8 @@ type Row = z.infer<typeof Row>;
 
 /** A managed server may withhold any of it. */
 const Files = z.object({
-  control: z.object({ systemId: z.string(), timeline: z.number() }).nullable().catch(null),
+  systemId: z.string().nullable().catch(null),
+  timeline: z.number().nullable().catch(null),
   wal: z.object({ oldest: z.string(), segmentBytes: z.number() }).nullable().catch(null),
 });
 type Files = z.infer<typeof Files>;
@@ -153,40 +186,57 @@ export const timelineOf = (walFile: string): number => Number(`0x${walFile.slice
 export const standbysNeeded = (names: string): number =>
   names.trim() === '' ? 0 : Number(/^\s*(?:first|any)?\s*(\d+)\s*\(/i.exec(names)?.[1] ?? 1);
 
-const primaryOf = (primary: z.infer<typeof Primary>, { senders }: Row, { wal }: Files) => {
-  const { position, walFile, promotedAt, standbyNames, synchronousCommit, isReadOnly, waiting } = primary;
+const primaryOf = (
+  primary: z.infer<typeof Primary>,
+  { senders, replay }: Row,
+  { wal }: Files,
+  refused: readonly Part[],
+) => {
+  const { standbyNames, synchronousCommit, isReadOnly, waiting } = primary;
+  const position = primary.wal?.position ?? null;
   const needed = /^(?:off|local)$/.test(synchronousCommit) ? 0 : standbysNeeded(standbyNames);
   const confirmers = (senders ?? []).filter(
     ({ sync, state }) => sync !== 'async' && /^(?:streaming|stopping)$/.test(state),
   );
   const waitsFor = waiting?.event === 'SyncRep' ? 'replicas' : 'commits';
+  const waitId = waitsFor === 'replicas' ? waiting?.id : position?.toString();
   return {
     role: 'primary',
-    timeline: timelineOf(walFile),
+    timeline: primary.wal && timelineOf(primary.wal.walFile),
     position,
-    promotedAt,
+    // Without a receiver, it has only recovered from a crash.
+    promotedAt: replay?.received == null ? null : replay.replayed,
     oldest: wal && segmentStart(wal.oldest, wal.segmentBytes),
-    needed,
+    needed: refused.includes('senders') ? null : needed,
     confirmers: confirmers.map(({ name }) => name),
     isReadOnly,
     // A long transaction may wait for the disk again and again, but then the position moves.
-    waiting: waiting && { for: waitsFor, id: waitsFor === 'replicas' ? waiting.id : String(position) },
+    waiting: waiting && waitId !== undefined ? { for: waitsFor, id: waitId } : null,
   };
 };
 
-const standbyOf = (standby: z.infer<typeof Standby>, { control }: Files) => {
-  const { received, replayed, isPaused, delay, wait, hasSource, hasArchive, name, receiver } = standby;
+const standbyOf = (
+  standby: z.infer<typeof Standby>,
+  { replay }: Row,
+  { timeline }: Files,
+  refused: readonly Part[],
+) => {
+  const { received = null, replayed = null } = replay ?? {};
+  const { isPaused, delay, wait, hasSource, hasArchive, name, receiver } = standby;
   const isStreaming = receiver?.status === 'streaming';
   // The last record may have arrived only in part, even from an idle primary.
   const isCaughtUp = isStreaming && /^RecoveryWal(?:Stream|All)$/.test(wait ?? '');
-  const last = Math.max(received ?? 0, replayed ?? 0);
+  const last = replay && Math.max(received ?? 0, replayed ?? 0);
+  const readsFrom = hasSource ? (hasArchive ? 'both' : 'stream') : hasArchive ? 'archive' : 'nothing';
+  const isHidden = refused.includes('receiver');
   return {
     role: 'standby',
-    timeline: (isStreaming ? receiver.timeline : null) ?? control?.timeline ?? null,
+    // That of the control file may be from before a switchover.
+    timeline: isHidden ? null : ((isStreaming ? receiver.timeline : null) ?? timeline),
     received: last,
     replayed: isCaughtUp ? last : replayed,
     receiver: isStreaming ? receiver.pid : null,
-    readsFrom: hasSource ? (hasArchive ? 'both' : 'stream') : hasArchive ? 'archive' : 'nothing',
+    readsFrom: isHidden && readsFrom !== 'archive' ? null : readsFrom,
     isPaused,
     isDelayed: delay !== '0',
     wait,
@@ -215,23 +265,25 @@ const neighborsOf = ({ port, standby, senders }: Row): Neighbors => {
 
 /**
  * What the rules in `postgresql.ts` read.
- * @param value that of `STATUS_QUERY`
+ * @param value that of `statusQuery`
  * @param files those of `FILE_QUERIES`, by their names
+ * @param refused the parts that the query has left out
  * @throws ZodError if the value is something else
  */
-export const statusOf = (value: unknown, files: unknown): object => {
+export const statusOf = (value: unknown, files: unknown, refused: readonly Part[] = []): object => {
   const [row, read] = [Row.parse(value), Files.parse(files)];
   const { startedAt, version, address, port, primary, standby } = row;
   return {
-    systemId: read.control?.systemId ?? null,
+    systemId: read.systemId,
+    isPartial: refused.some((part) => part !== 'isInTheWay'),
     // Nothing else tells copies of one database apart.
     processId: String(startedAt),
     startedAt: Math.round(startedAt / 1000),
     version: version.split(' ')[0],
     address,
     port,
-    ...(primary && primaryOf(primary, row, read)),
-    ...(standby && standbyOf(standby, read)),
+    ...(primary && primaryOf(primary, row, read, refused)),
+    ...(standby && standbyOf(standby, row, read, refused)),
     neighbors: neighborsOf(row),
   };
 };

@@ -18,6 +18,7 @@ import { QueuedProber } from '#lib/probes/queued-prober.ts';
 import type { QueuedOptions } from '#lib/probes/queued-prober.ts';
 import { createTcpProber } from '#lib/probes/tcp-probe.ts';
 import { createTokenProber } from '#lib/probes/etcd/token-probe.ts';
+import { hasCredentials } from '#lib/runtime/network/gate/credentials.ts';
 
 import { createWithLoginPause } from './logins.ts';
 import { logInAndLeave } from './mysql-login.ts';
@@ -130,5 +131,11 @@ export const createQueuedProber = (
       withTokenRenewal(createProber(target, { ...options, onReset: onClosed }), target, options),
   });
   if (slot === 'heartbeat') return prober;
-  return withEndpointPause(prober, connector.gate.attempts(address, null), { url, isVital }, options);
+  const isAnonymous = target.kind === 'http' && !hasCredentials(target.access);
+  return withEndpointPause(
+    prober,
+    connector.gate.attempts(address, null),
+    { url, isVital, isAnonymous },
+    options,
+  );
 };

@@ -130,10 +130,13 @@ export const STATED_FAULTS = {
       const gone = formerPrimaries(cluster).flatMap(({ node }) =>
         liveness(node).state === 'down' ? node : [],
       );
+      // It may know that one by a name that we can't resolve while it is down.
+      const isGone = (source: string): boolean =>
+        gone.includes(source) || (gone.length > 0 && cluster.members.every(({ node }) => node !== source));
       return about(
         [...view.outlook.statedBy.values()].filter(
           ({ role, standby, leader, namedLeader = leader }) =>
-            role !== 'leader' && standby === 'detached' && gone.includes(namedLeader ?? ''),
+            role !== 'leader' && standby === 'detached' && namedLeader !== null && isGone(namedLeader),
         ),
       );
     }),

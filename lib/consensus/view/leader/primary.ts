@@ -65,7 +65,8 @@ export const followPrimary = (
     ...each,
     ...sourceOf(each, statements),
     namedLeader: each.leader,
-    term: each.term ?? first.term,
+    // A primary may withhold its term.
+    term: first.term && (each.term ?? first.term),
     leader: current.includes(each) && takesWrites(each) ? each.node : first.node,
   }));
 };

@@ -13,6 +13,8 @@ export interface Refusal {
   readonly error: string;
   /** That of the response, as HTTP has it. */
   readonly status?: number | null;
+  /** What the request has thrown, for those who repeat it. */
+  readonly cause?: unknown;
   /** How many of the short waits at the beginning to leave out. Absent: none. */
   readonly skips?: number;
 }

@@ -32,7 +32,7 @@ export const client: SystemClient = {
     // A write that isn't replicated would leave this server with other data than the rest.
     const [[isReplicated] = []] = await rows('SELECT @@wsrep_on');
     if (isReplicated !== '1') throw new ClientError('failed', 'wsrep_on is off');
-    if (await hasReplicaSigns(connection)) await assertNoChannels(connection, attempt.clock);
+    if (await hasReplicaSigns(connection)) await assertNoChannels(connection);
     await rows(statement(status.get('wsrep_cluster_state_uuid') ?? ''));
     await rows(COMMIT);
     return {};

@@ -3,6 +3,8 @@ import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
 import type { SessionKind } from '#lib/probes/session-probe.ts';
+import { createStatementGate } from '#lib/probes/statement-gate.ts';
+import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
 import { connectMongo, MongoError } from './connection.ts';
@@ -17,10 +19,18 @@ const NO_OPERATIONS = { $ownOps: true, opid: -1 };
 /** These sections are most of a reply, and `oplog` is only sent if it is asked for. */
 const SECTIONS = { oplog: 1, metrics: 0, wiredTiger: 0, tcmalloc: 0, locks: 0 };
 
+/** `Unauthorized`, `CommandNotFound`, `NoReplicationEnabled`, `CommandNotSupported`, and how DocumentDB and Atlas say that. */
+const REFUSALS = [13, 59, 76, 115, 303, 8000];
+
+const waitAfter = (cause: unknown): Wait | null =>
+  cause instanceof MongoError && REFUSALS.includes(cause.code) ? 'absent' : null;
+
 const readUsage = async (run: MongoConnection['run']) => ({
   server: await run({ serverStatus: 1, ...SECTIONS, maxTimeMS: 1000, $db: 'admin' }),
   // Any database tells about the file system, and this one has few collections.
-  disk: await run({ dbStats: 1, maxTimeMS: 1000, $readPreference: { mode: 'nearest' }, $db: 'local' }),
+  disk: await run({ dbStats: 1, maxTimeMS: 1000, $readPreference: { mode: 'nearest' }, $db: 'local' }).catch(
+    (cause: unknown) => (waitAfter(cause) === null ? Promise.reject(cause) : null),
+  ),
 });
 
 const UNAUTHORIZED = 401;
@@ -44,12 +54,21 @@ const createMongoProber = (target: WireTarget<MongoCommand>, options: ProberOpti
     target,
     {
       open: async ({ signal }, onSocket) => {
-        const { socket, run } = await connectMongo(
+        const { socket, run: send } = await connectMongo(
           { ...target, access },
           options.connector,
           signal,
           onSocket,
         );
+        const run: MongoConnection['run'] = (request) => {
+          const [name = ''] = Object.keys(request);
+          // The pause of logins repeats a command that is denied to a user. Without `dbStats`, the rest is still read.
+          const isPaused = access.authorization !== null && name === command;
+          const gate = createStatementGate({ ...target, access }, options, (cause) =>
+            isPaused && cause instanceof MongoError && cause.isDenied ? null : waitAfter(cause),
+          );
+          return command === 'hello' ? send(request) : gate.pass(name, () => send(request));
+        };
         return {
           read: () =>
             command === 'serverStatus'

@@ -22,7 +22,7 @@ export const replicationClient: SystemClient = {
     const { rows } = connection;
     const statement = writeOf(attempt);
     // A write at a replica would be an errant transaction.
-    await assertNoChannels(connection, attempt.clock);
+    await assertNoChannels(connection);
     const [[isReadOnly = '', serverId = ''] = []] = await rows('SELECT @@read_only, @@server_id');
     // That setting doesn't stop a user with enough privileges.
     if (!/^(?:0|OFF)$/.test(isReadOnly)) throw new ClientError('failed', 'it is read-only');
@@ -44,7 +44,7 @@ export const client: SystemClient = {
     // A server that has written by itself can't join its group again.
     if (state !== 'ONLINE' || role !== 'PRIMARY')
       throw new ClientError('failed', 'it isn’t a primary of its group');
-    if (await hasReplicaSigns(connection, server, members)) await assertNoChannels(connection, attempt.clock);
+    if (await hasReplicaSigns(connection, server, members)) await assertNoChannels(connection);
     await rows(statement(group));
     await rows(COMMIT);
     return {};

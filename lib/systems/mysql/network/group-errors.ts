@@ -1,11 +1,6 @@
-import { codeOf } from '#lib/model/code-of.ts';
-import type { Clock, Ms } from '#lib/model/time.ts';
-
 import { errorTextOf } from '../channels.ts';
 import type { MysqlConnection } from './connection.ts';
-
-/** The server counts and may log each denied query. */
-const RETRY_MS: Ms = 300_000;
+import { unlessRefused } from './gated.ts';
 
 /** The first needs only `REPLICATION CLIENT`, but the server refuses it for the group's own channel. */
 const QUERIES = [
@@ -15,22 +10,10 @@ const QUERIES = [
 ];
 
 /** Reads why a server can't join or follow its group; null: it has no error, or doesn't show it to our user. */
-export const createErrorReader = (
-  { namedRows }: MysqlConnection,
-  clock: Clock,
-): (() => Promise<string | null>) => {
-  const refusedAt = new Map<string, Ms>();
-  return async () => {
-    for (const query of QUERIES) {
-      if (clock.mono() - (refusedAt.get(query) ?? -Infinity) < RETRY_MS) continue;
-      try {
-        const error = errorTextOf(await namedRows(query));
-        if (error !== null) return error;
-      } catch (cause) {
-        if (!String(codeOf(cause)).startsWith('ER_')) throw cause;
-        refusedAt.set(query, clock.mono());
-      }
-    }
-    return null;
-  };
+export const readGroupError = async ({ namedRows }: MysqlConnection): Promise<string | null> => {
+  for (const query of QUERIES) {
+    const error = errorTextOf(await unlessRefused(namedRows(query), []));
+    if (error !== null) return error;
+  }
+  return null;
 };

@@ -6,20 +6,24 @@ import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
-import type { SessionKind } from '#lib/probes/session-probe.ts';
+import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
+import { createStatementGate } from '#lib/probes/statement-gate.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
 import type { MysqlStatus } from '../endpoint.ts';
 import { connectMysql } from './connection.ts';
+import { gated, waitAfter } from './gated.ts';
 import { READERS } from './status-readers.ts';
+
+const PING = 'SELECT 1';
 
 /** Codes by which a server refuses a connection or a query. They show that it is alive, even if it only has no connection to spare. */
 const REFUSED = /^ER_/;
-/** It has checked our credentials, or has locked the account. */
+/** It has checked our credentials, or has locked the account, or has none for our address. */
 const LOGIN_REFUSED =
-  /^ER_(?:ACCESS_DENIED|ACCOUNT_HAS_BEEN|USER_ACCESS_DENIED|MUST_CHANGE_PASSWORD_LOGIN|SECURE_TRANSPORT)/;
+  /^ER_(?:ACCESS_DENIED|ACCOUNT_HAS_BEEN|USER_ACCESS_DENIED|MUST_CHANGE_PASSWORD_LOGIN|SECURE_TRANSPORT|HOST_NOT_PRIVILEGED)/;
 /** The library knows these numbers only by MySQL's names. MariaDB ends the handshake early for a blocked user. */
 const MARIADB = { userIsBlocked: 4150, accountIsLocked: 4151 } as const;
 /** The login can't go on, which leaves the handshake unfinished. */
@@ -69,8 +73,21 @@ const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptio
     {
       open: async ({ signal }, onSocket) => {
         const connection = await connectMysql(target, options.connector, signal, onSocket);
+        if (target.request === 'ping')
+          return { read: () => connection.rows(PING), onClose: connection.onClose };
+        const own = gated(connection, createStatementGate(target, options, waitAfter));
+        const create = READERS[target.request];
+        let read: Session['read'] | undefined;
         return {
-          read: await READERS[target.request](connection, options.clock),
+          read: async () => {
+            try {
+              return await (read ??= await create(own, options.clock))();
+            } catch (cause) {
+              // The refusal may be an earlier one, which doesn't show that the server is alive.
+              if (waitAfter(cause) !== null) await connection.rows(PING);
+              throw cause;
+            }
+          },
           onClose: connection.onClose,
         };
       },

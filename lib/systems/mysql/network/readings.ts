@@ -2,6 +2,7 @@ import type { Clock, Ms } from '#lib/model/time.ts';
 
 import { COUNTERS_QUERY, LIMITS_QUERY, REFUSED } from '../usage.ts';
 import type { MysqlConnection } from './connection.ts';
+import { unlessRefused } from './gated.ts';
 
 export const SETTINGS_MS: Ms = 3000;
 export const COUNTER_MS: Ms = 10_000;
@@ -26,11 +27,17 @@ export const variablesOf = async (
 ): Promise<ReadonlyMap<string, string>> =>
   new Map((await rows(query)).map(([name = '', value = '']) => [name, value]));
 
+/** None if the server refuses them. */
+export const optionalVariables = (
+  connection: MysqlConnection,
+  query: string,
+): Promise<ReadonlyMap<string, string>> => unlessRefused(variablesOf(connection, query), new Map());
+
 /** Reads what `usageRules` need. */
 export const createUsageReader = (connection: MysqlConnection, clock: Clock): (() => Promise<object>) => {
-  const settings = atMostEvery(LIMITS_MS, clock, () => variablesOf(connection, LIMITS_QUERY));
+  const settings = atMostEvery(LIMITS_MS, clock, () => optionalVariables(connection, LIMITS_QUERY));
   return atMostEvery(COUNTER_MS, clock, async () => {
-    const usage = new Map([...(await settings()), ...(await variablesOf(connection, COUNTERS_QUERY))]);
+    const usage = new Map([...(await settings()), ...(await optionalVariables(connection, COUNTERS_QUERY))]);
     const refused = usage.get(REFUSED);
     return {
       usage: Object.fromEntries(usage),

@@ -14,10 +14,15 @@ import {
   statusOf,
 } from '../replication/status.ts';
 import type { MysqlConnection } from './connection.ts';
-import { atMostEvery, COUNTER_MS, createUsageReader, SETTINGS_MS, variablesOf } from './readings.ts';
-
-/** The server counts and may log each denied query. */
-const DENIED_MS: Ms = 30_000;
+import { unlessRefused } from './gated.ts';
+import {
+  atMostEvery,
+  COUNTER_MS,
+  createUsageReader,
+  optionalVariables,
+  SETTINGS_MS,
+  variablesOf,
+} from './readings.ts';
 
 /** Tells how long ago the position that a replica has received last moved. */
 const createStopwatch = (clock: Clock): ((channels: readonly NamedRow[]) => Ms | null) => {
@@ -36,7 +41,7 @@ export const createReplicationReader = async (
   connection: MysqlConnection,
   clock: Clock,
 ): Promise<Session['read']> => {
-  const { rows, namedRows, logInAgain } = connection;
+  const { rows, namedRows } = connection;
   const [[version = '', user = ''] = []] = await rows('SELECT @@version, CURRENT_USER()');
   const { query, privilege } = dialectOf(version);
   const account = user.replace(/^(.*)@(.*)$/, "'$1'@'$2'");
@@ -44,26 +49,23 @@ export const createReplicationReader = async (
   const readSettings = atMostEvery(SETTINGS_MS, clock, async () =>
     renamed(await variablesOf(connection, SETTINGS_QUERY)),
   );
-  const readReplicas = atMostEvery(COUNTER_MS, clock, async () => (await rows(REPLICAS_QUERY)).flat());
+  const readReplicas = atMostEvery(COUNTER_MS, clock, async () =>
+    (await unlessRefused(rows(REPLICAS_QUERY), [])).flat(),
+  );
   const readUsage = createUsageReader(connection, clock);
   const sinceReceived = createStopwatch(clock);
-  let deniedAt: Ms | null = null;
 
-  /** Null: they are hidden from our user. */
-  const readChannels = async (): Promise<readonly NamedRow[] | null> => {
-    if (deniedAt !== null) {
-      if (clock.mono() - deniedAt < DENIED_MS) return null;
-      deniedAt = null;
-      // A session keeps the global privileges that its user had at the login.
-      await logInAgain();
-    }
-    try {
-      return await namedRows(query);
-    } catch (cause) {
-      if (codeOf(cause) !== 'ER_SPECIFIC_ACCESS_DENIED_ERROR') throw cause;
-      deniedAt = clock.mono();
-      return null;
-    }
+  /** Null: they are hidden from our user. Nothing else tells a source from a replica. */
+  const readChannels = (): Promise<readonly NamedRow[] | null> =>
+    namedRows(query).catch((cause: unknown) =>
+      codeOf(cause) === 'ER_SPECIFIC_ACCESS_DENIED_ERROR' ? null : Promise.reject(cause),
+    );
+  const readServer = async (): Promise<NamedRow> => {
+    const whole = await unlessRefused(
+      namedRows(SERVER_QUERIES[version.includes('MariaDB') ? 'mariadb' : 'mysql']),
+      [],
+    );
+    return whole[0] ?? (await namedRows(SERVER_QUERIES.withoutGtids))[0] ?? {};
   };
 
   return async () => {
@@ -73,10 +75,10 @@ export const createReplicationReader = async (
     const channels = await readChannels();
     if (channels === null) return denied;
     const lastHeardMs = sinceReceived(channels);
-    const [server = {}] = await namedRows(SERVER_QUERIES[version.includes('MariaDB') ? 'mariadb' : 'mysql']);
+    const server = await readServer();
     const isSemiSync =
       settings.rpl_semi_sync_source_enabled === 'ON' || settings.rpl_semi_sync_replica_enabled === 'ON';
-    const semiSync = isSemiSync ? renamed(await variablesOf(connection, SEMI_SYNC_QUERY)) : {};
+    const semiSync = isSemiSync ? renamed(await optionalVariables(connection, SEMI_SYNC_QUERY)) : {};
     return {
       ...statusOf({ server, settings, semiSync, channels, replicas: await readReplicas(), lastHeardMs }),
       ...(await readUsage()),

@@ -7,23 +7,22 @@ import type { MysqlStatus } from '../endpoint.ts';
 import { groupStatusOf, MEMBERS_QUERY, SERVER_QUERY } from '../group-status.ts';
 import { createChannelReader } from './channel-reader.ts';
 import type { MysqlConnection } from './connection.ts';
-import { createErrorReader } from './group-errors.ts';
-import { atMostEvery, createUsageReader, SETTINGS_MS, variablesOf } from './readings.ts';
+import { readGroupError } from './group-errors.ts';
+import { atMostEvery, createUsageReader, optionalVariables, SETTINGS_MS, variablesOf } from './readings.ts';
 import { hasReplicaSigns } from './replica-signs.ts';
 import { createReplicationReader } from './replication-reader.ts';
 
 /** How to read each kind of status over a new connection. */
 export const READERS: Readonly<
-  Record<MysqlStatus, (connection: MysqlConnection, clock: Clock) => Promise<Session['read']>>
+  Record<
+    Exclude<MysqlStatus, 'ping'>,
+    (connection: MysqlConnection, clock: Clock) => Promise<Session['read']>
+  >
 > = {
-  ping:
-    async ({ rows }) =>
-    async () =>
-      rows('SELECT 1'),
   galera: async (connection, clock) => {
     const statusOf = createStatusReader();
-    const readChannels = await createChannelReader(connection, clock);
-    const settings = atMostEvery(SETTINGS_MS, clock, () => variablesOf(connection, SETTINGS_QUERY));
+    const readChannels = await createChannelReader(connection);
+    const settings = atMostEvery(SETTINGS_MS, clock, () => optionalVariables(connection, SETTINGS_QUERY));
     const channels = atMostEvery(SETTINGS_MS, clock, () => readChannels(() => hasGaleraSigns(connection)));
     const readUsage = createUsageReader(connection, clock);
     return async () => {
@@ -37,14 +36,15 @@ export const READERS: Readonly<
   },
   replication: createReplicationReader,
   'group-replication': async (connection, clock) => {
-    const readChannels = await createChannelReader(connection, clock);
-    const readError = createErrorReader(connection, clock);
+    const readChannels = await createChannelReader(connection);
     const readUsage = createUsageReader(connection, clock);
     return async () => {
       const [server, members] = [await connection.rows(SERVER_QUERY), await connection.rows(MEMBERS_QUERY)];
       const channels = await readChannels(() => hasReplicaSigns(connection, server, members));
       const status = groupStatusOf(server, members, channels);
-      const lastError = ['RECOVERING', 'ERROR'].includes(status.state) ? await readError() : null;
+      const lastError = ['RECOVERING', 'ERROR'].includes(status.state)
+        ? await readGroupError(connection)
+        : null;
       return { ...status, lastError, ...(await readUsage()) };
     };
   },

@@ -130,3 +130,13 @@ test('a source that is down is the cause, not the older fault of its replica, wh
   assert.ok(before.findings?.every(({ kind }) => kind !== 'stuck'));
   assert.deepEqual([lastOf(moments)?.level, lastOf(moments)?.why?.code], ['lost', 'why.down']);
 });
+
+test('servers of two clusters on one machine are told apart, even with the same server_id and port', () => {
+  const at = (address: string) =>
+    statusOf({
+      server: {},
+      settings: { server_id: '1', hostname: 'db', port: '3306', bind_address: address },
+      ...{ semiSync: {}, channels: [], replicas: [], lastHeardMs: null },
+    });
+  assert.notDeepEqual(at('10.0.0.1'), at('10.0.0.2'));
+});

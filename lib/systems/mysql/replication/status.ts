@@ -10,9 +10,11 @@ export const SERVER_QUERIES = {
   mysql:
     'SELECT @@read_only AS read_only, @@server_uuid AS uuid, @@gtid_mode AS mode, @@GLOBAL.gtid_executed AS executed',
   mariadb: 'SELECT @@read_only AS read_only, @@gtid_binlog_state AS logged, @@gtid_slave_pos AS replicated',
+  withoutGtids: 'SELECT @@read_only AS read_only',
 } as const;
 export const SETTINGS_QUERY = `SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync%' OR Variable_name IN
-  ('server_id', 'hostname', 'port', 'gtid_domain_id', 'log_bin', 'log_slave_updates', 'wsrep_on', 'group_replication_group_name')`;
+  ('server_id', 'server_uid', 'hostname', 'port', 'bind_address', 'datadir',
+  'gtid_domain_id', 'log_bin', 'log_slave_updates', 'wsrep_on', 'group_replication_group_name')`;
 export const SEMI_SYNC_QUERY = "SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync%'";
 /** Without the privilege PROCESS, it has no rows. `SHOW REPLICAS` would need one that also allows reading all changes. */
 export const REPLICAS_QUERY =
@@ -59,7 +61,7 @@ const committedOf = ({ server, settings }: Readings): Committed =>
         replicated: server.replicated ?? '',
         domain: settings.gtid_domain_id ?? '',
         serverId: settings.server_id ?? '',
-        hasLog: isOn(settings.log_bin),
+        hasLog: isOn(settings.log_bin) && server.logged !== undefined,
         logsReplicated: isOn(settings.log_replica_updates),
       })
     : committedInMysql(server.mode === 'ON' ? (server.executed ?? '') : null, server.uuid);
@@ -72,7 +74,7 @@ const threadsOf = (channels: readonly NamedRow[], thread: 'io' | 'sql'): string[
   });
 
 const semiSyncOf = ({ settings, semiSync }: Readings) => {
-  if (!isOn(settings.rpl_semi_sync_source_enabled)) return null;
+  if (!isOn(settings.rpl_semi_sync_source_enabled) || Object.keys(semiSync).length === 0) return null;
   const isActive = isOn(semiSync.rpl_semi_sync_source_status);
   const isEndless =
     Number(settings.rpl_semi_sync_source_timeout) >= ENDLESS_MS &&
@@ -105,6 +107,15 @@ const neighborsOf = (
   replicaHosts: replicas.map((client) => client.replace(/:\d+$/, '')),
 });
 
+/**
+ * Tells a server from all others. A copy of a data directory has the same UUID, MariaDB has none, and servers of two clusters
+ * may share a machine or its name. MariaDB's `server_uid` follows from the MAC address.
+ */
+const idOf = ({ server, settings }: Readings): string => {
+  const { server_id: id, hostname, port, server_uid: machine, bind_address: address, datadir } = settings;
+  return [`${id}@${hostname}:${port}`, server.uuid, machine, address, datadir].join('/');
+};
+
 /** With several channels, an error has the name of its own. */
 const errorOf = (channels: readonly NamedRow[]): string | null => {
   const row = channels.find((each) => errorTextOf([each]) !== null);
@@ -128,8 +139,7 @@ export const statusOf = (readings: Readings): object => {
     row.seconds_behind_source ? Number(row.seconds_behind_source) : [],
   );
   return {
-    // A copy of a data directory has the same UUID.
-    id: `${settings.server_id}@${settings.hostname}:${settings.port}${server.uuid === undefined ? '' : `/${server.uuid}`}`,
+    id: idOf(readings),
     serverId: server.uuid ?? settings.server_id,
     role: isReplica ? 'replica' : 'source',
     isWritable,

@@ -5,11 +5,12 @@ import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { ClientError, connect, failureOf, LoginRefused, refusedRead } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { reportIfDue } from '#lib/probes/client-report.ts';
+import { createStatementGate } from '#lib/probes/statement-gate.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import type { SystemClient } from '#lib/systems/service/driver.ts';
 
-import { LIMITS_QUERY, reportOf } from '../limits.ts';
-import { translated } from './errors.ts';
+import { limitsQuery, reportOf } from '../limits.ts';
+import { translated, waitAfter } from './errors.ts';
 import { NoPassword, withSession } from './session.ts';
 import { noteShutdown } from './shutdowns.ts';
 import { write } from './write-check.ts';
@@ -30,9 +31,14 @@ const readRecovery = (attempt: Attempt): Promise<Partial<ClientResult>> => {
       isWritable: rows[0]?.standby === false,
       durationMs: attempt.clock.mono() - began,
       ...(await reportIfDue(attempt, connectingAt, async () => {
+        const ask = (hasWal: boolean) => session.query<{ usage: unknown }>(limitsQuery(hasWal));
+        // The read itself is sent, so it doesn't count as held back.
+        const gate = createStatementGate(attempt.target, { ...attempt, caller: undefined }, waitAfter);
+        const results = await gate
+          .pass('limits', () => ask(true))
+          .catch((cause: unknown) => (waitAfter(cause) === 'absent' ? ask(false) : Promise.reject(cause)));
         // There is a result for each statement.
-        const results = [await session.query<{ usage: unknown }>(LIMITS_QUERY)].flat();
-        return reportOf(results.at(-1)?.rows[0]?.usage);
+        return reportOf([results].flat().at(-1)?.rows[0]?.usage);
       })),
     };
   });

@@ -1,6 +1,7 @@
 import { DatabaseError } from 'pg';
 
 import { ClientError, LoginRefused } from '#lib/probes/client-attempt.ts';
+import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 
 /** SQLSTATEs about our login, database, schema, table or limits (PostgreSQL documentation, "Error Codes"). */
 const OF_THE_CHECK = /^(?:0A|22|23|28|3D|3F|42|44|P0|53400|55000)/;
@@ -22,4 +23,16 @@ export const translated = (cause: unknown): unknown => {
   const text = cause.message.replace(/ "[^"]*pgsql_tmp[^"]*"/, '').slice(0, 200);
   if (cause.code?.startsWith(INVALID_AUTHORIZATION) === true) return new LoginRefused(text);
   return new ClientError(isOfTheCheck(cause) ? 'denied' : 'failed', text);
+};
+
+/** The server is there, but takes no new client at the moment, or rejects a query. */
+export const isAlive = ({ code = '' }: DatabaseError): boolean => !/^(?:08|57P0[12])/.test(code);
+
+/** A conflict, a lack of resources, a timeout or an I/O error. */
+const PASSING = /^(?:40|53|55P03|57|58)/;
+
+/** How long to hold back a statement after this error; null: the connection has failed. */
+export const waitAfter = (cause: unknown): Wait | null => {
+  if (!(cause instanceof DatabaseError) || !isAlive(cause)) return null;
+  return PASSING.test(cause.code ?? '') ? 'passing' : 'absent';
 };

@@ -11,15 +11,17 @@ import { isShuttingDown } from './shutdowns.ts';
 const SESSION_MS: Ms = 30_000;
 
 const createProber = (target: WireTarget<'status'>, options: ProberOptions): Prober => {
-  const { clock, connector } = options;
+  const { clock } = options;
   let openedAt: Ms = Infinity;
+  let isInTheWay = false;
   const prober = createSessionProber(
     target,
     {
       open: async ({ signal }, onSocket) => {
         openedAt = clock.mono();
+        isInTheWay = false;
         const { openStatusSession } = await import('./status-session.ts');
-        return openStatusSession(target, connector, signal, onSocket);
+        return openStatusSession(target, options, signal, onSocket, () => (isInTheWay = true));
       },
       describe,
       // A backend that hangs outlasts its client, and keeps its slot.
@@ -27,7 +29,8 @@ const createProber = (target: WireTarget<'status'>, options: ProberOptions): Pro
     },
     options,
   );
-  const isOver = (): boolean => clock.mono() - openedAt >= SESSION_MS || isShuttingDown(target, openedAt);
+  const isOver = (): boolean =>
+    isInTheWay || clock.mono() - openedAt >= SESSION_MS || isShuttingDown(target, openedAt);
   return { ...prober, probe: (fresh, done) => prober.probe(fresh || isOver(), done) };
 };
 

@@ -2,23 +2,27 @@ import { Socket } from 'node:net';
 
 import { DatabaseError } from 'pg';
 import type { Client } from 'pg';
+import { z } from 'zod';
 
+import { codeOf } from '#lib/model/code-of.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
+import type { ProberOptions } from '#lib/probes/probe-result.ts';
 import type { Session } from '#lib/probes/session-probe.ts';
-import type { Connector } from '#lib/runtime/network/connector.ts';
+import { createStatementGate } from '#lib/probes/statement-gate.ts';
+import type { StatementGate } from '#lib/probes/statement-gate.ts';
 
-import { FILE_QUERIES, STATUS_QUERY, statusOf } from '../status.ts';
+import { FILE_QUERIES, partQuery, PARTS, PING_QUERY, statusOf, statusQuery } from '../status.ts';
+import type { Part } from '../status.ts';
 import { StatusRefused } from './describe.ts';
-import { translated } from './errors.ts';
+import { isAlive, translated, waitAfter } from './errors.ts';
 import { logIn } from './session.ts';
 import type { Place } from './session.ts';
+
+const INSUFFICIENT_PRIVILEGE = '42501';
 
 /** A message has a result for each of its statements. */
 const valueOf = async (client: Client, query: string): Promise<unknown> =>
   [await client.query<{ value: unknown }>(query)].flat().at(-1)?.rows[0]?.value ?? null;
-
-/** The server is there, but takes no new client at the moment, or rejects a query. */
-const isAlive = ({ code = '' }: DatabaseError): boolean => !/^(?:08|57P0[12])/.test(code);
 
 /** PgBouncer answers in the place of a server that it can't reach, so such an error is no sign of life. */
 const explained = (cause: unknown): unknown => {
@@ -35,28 +39,68 @@ const rethrow = (cause: unknown): never => {
   throw explained(cause);
 };
 
-/** What it can't read is null. Only an error of the connection ends the session. */
-const readFiles = async (client: Client, isPrimary: boolean): Promise<object> => {
-  const read = (query: string): Promise<unknown> =>
-    valueOf(client, query).catch((cause: unknown) =>
-      cause instanceof DatabaseError && isAlive(cause) ? null : rethrow(cause),
-    );
-  return { control: await read(FILE_QUERIES.control), wal: isPrimary ? await read(FILE_QUERIES.wal) : null };
+/** A role that may not connect is refused like one with a wrong password. */
+const rethrowLogin = (cause: unknown): never => {
+  throw codeOf(cause) === INSUFFICIENT_PRIVILEGE ? translated(cause) : explained(cause);
 };
 
-/** Logs in to a server, to read its status again and again. @param signal ends the session */
+/** Only an error of the connection ends the session. */
+const unlessRefused = (cause: unknown): null => (waitAfter(cause) === null ? rethrow(cause) : null);
+
+const readFiles = async (client: Client, gate: StatementGate, isPrimary: boolean): Promise<object> => {
+  const read = (name: keyof typeof FILE_QUERIES): Promise<unknown> =>
+    gate.pass(name, () => valueOf(client, FILE_QUERIES[name])).catch(unlessRefused);
+  return {
+    systemId: await read('systemId'),
+    ...(isPrimary ? { wal: await read('wal') } : { timeline: await read('timeline') }),
+  };
+};
+
+const ALL_PARTS = Object.keys(PARTS).filter((name): name is Part => name in PARTS);
+
+/** The status is one statement, so one refusal fails all of it. Then each part is tried alone, to go on without those. */
+const readStatus = (client: Client, gate: StatementGate): Promise<{ value: unknown; refused: Part[] }> => {
+  const send = async () => {
+    const refused = ALL_PARTS.filter((part) => gate.holds(part));
+    return { refused, value: await valueOf(client, statusQuery(refused)) };
+  };
+  const sendInParts = async (cause: unknown) => {
+    if (waitAfter(cause) !== 'absent') throw cause;
+    for (const part of ALL_PARTS)
+      await gate.pass(part, () => valueOf(client, partQuery(part))).catch(unlessRefused);
+    return send();
+  };
+  return gate
+    .pass(
+      'status',
+      () => send().catch(sendInParts),
+      () => client.query(PING_QUERY),
+    )
+    .catch(rethrow);
+};
+
+const Glance = z.object({ primary: z.unknown(), isInTheWay: z.boolean().nullish() }).partial();
+
+/**
+ * Logs in to a server, to read its status again and again.
+ * @param signal ends the session
+ * @param onInTheWay a statement of somebody else waits for this session to end
+ */
 export const openStatusSession = async (
   place: Place,
-  connector: Connector,
+  options: ProberOptions,
   signal: AbortSignal,
   onSocket: (socket: Socket) => void,
+  onInTheWay: () => void,
 ): Promise<Session> => {
+  const { connector } = options;
+  const gate = createStatementGate(place, options, waitAfter);
   let close = (): void => undefined;
   signal.addEventListener('abort', () => close());
   const client = await logIn(place, connector, signal, (socket) => {
     close = () => void socket.destroy();
     onSocket(socket);
-  }).catch(rethrow);
+  }).catch(rethrowLogin);
   const { stream } = client.connection;
   if (stream instanceof Socket) connector.certificates.note(place.host, place.port, place.access, stream);
   // PostgreSQL logs a client that leaves without saying so.
@@ -68,16 +112,15 @@ export const openStatusSession = async (
   let files: object | undefined;
   return {
     read: async () => {
-      const value = await valueOf(client, STATUS_QUERY).catch(rethrow);
+      const { value, refused } = await readStatus(client, gate);
       if (value === null)
         throw new StatusRefused(
           `the role ${client.user} lacks privileges; run GRANT pg_monitor TO ${client.user}`,
         );
-      files ??= await readFiles(
-        client,
-        typeof value === 'object' && 'primary' in value && value.primary !== null,
-      );
-      return statusOf(value, files);
+      const { primary, isInTheWay } = Glance.parse(value);
+      if (isInTheWay === true) onInTheWay();
+      files ??= await readFiles(client, gate, primary != null);
+      return statusOf(value, files, refused);
     },
     onClose: (closed) => void client.once('end', closed),
   };

@@ -1,11 +1,12 @@
 import { listen } from '#lib/systems/testdata/login-servers.ts';
 
-const STATUS = {
+export const STATUS = {
   startedAt: 1,
   version: '18.1',
   address: null,
   port: 5432,
-  primary: { position: 1, walFile: '000000010000000000000001', standbyNames: '', synchronousCommit: 'on', isReadOnly: false, waiting: null },
+  replay: null,
+  primary: { wal: { position: 1, walFile: '000000010000000000000001' }, standbyNames: '', synchronousCommit: 'on', isReadOnly: false, waiting: null },
   standby: null,
   senders: null,
 };
@@ -28,11 +29,14 @@ const resultOf = (value: string): Buffer => Buffer.concat([
 /** Has no TLS, lets anyone in, and answers every query with the status of a lone primary. @returns its port */
 export const servePrimary = (): Promise<number> => serveStatus(STATUS);
 
-/** The same with any other value. */
-export const serveStatus = (status: object): Promise<number> =>
+/** The same with any other value. @param answer the SQLSTATE with which it refuses a query, or another value for it */
+export const serveStatus = (status: object, answer: (sql: string) => string | object | undefined = () => undefined): Promise<number> =>
   listen((socket) =>
     socket.on('data', (bytes: Buffer) => {
       if (bytes[0] === 0) socket.write(bytes.length === 8 ? 'N' : Buffer.concat([packet('R', int32(0)), READY]));
-      else if (bytes.toString('latin1', 0, 1) === 'Q') socket.write(resultOf(JSON.stringify(status)));
+      else if (bytes.toString('latin1', 0, 1) === 'Q') {
+        const own = answer(bytes.toString('utf8', 5)) ?? status;
+        socket.write(typeof own === 'string' ? Buffer.concat([packet('E', `SERROR\0C${own}\0Mrefused\0\0`), READY]) : resultOf(JSON.stringify(own)));
+      }
     }),
   );

@@ -105,23 +105,22 @@ export const admit = (
   const readyMs = pods.flatMap(({ pod, exists }) =>
     exists && pod.ending === null && pod.readySince !== null ? now - pod.readySince : [],
   );
+  const present =
+    before === undefined || before.state === 'stopped' || before.state === 'configured'
+      ? 'checking'
+      : before.state;
   const start = startOf(found, circumstances);
   const isHopeless = isExpected && reports.some(({ isFailing }) => isFailing);
   if (before?.state !== 'failing' && now - start < withinMs && !isHopeless) {
     if (readyMs.filter((ms) => ms >= SETTLE_MS).length < size) return settled('creating', start);
     if (trial?.error === null && trial.hasLeader) return settled('watched');
     if (trial?.isDenied === true) return isExpected ? settled('watched') : open('needs-login');
-    if (trial === null && (before?.state === 'needs-login' || before?.state === 'unreadable'))
-      return open(before.state);
-    return trial?.read === 0 && !isExpected ? open('unreadable') : open('creating', start);
+    if (trial === null) return open(present, start);
+    return trial.read === 0 && !isExpected ? open('unreadable') : open('creating', start);
   }
   if (isExpected || (trial !== null && !trial.isDenied && trial.read > 0)) return settled('watched');
 
   const since = before?.waitingSince ?? now;
-  const present =
-    before === undefined || before.state === 'stopped' || before.state === 'configured'
-      ? 'checking'
-      : before.state;
   if (readyMs.length === 0) {
     const isBroken = now - since >= LASTING_MS && reports.some(({ planned }) => planned === null);
     return open(isBroken ? 'failing' : present, since);

@@ -1,11 +1,10 @@
-import { json } from 'node:stream/consumers';
-
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { hasCredentials, refusalBy } from '#lib/runtime/network/gate/credentials.ts';
 import { addressOfUrl } from '#lib/runtime/network/gate/gate.ts';
 import { requestStream, withClient } from '#lib/runtime/network/request-once.ts';
 
+import { readJson } from './read-json.ts';
 import { requestsTo } from './server-requests.ts';
 
 export interface GetOptions {
@@ -51,7 +50,7 @@ const get = async (
       await body.dump();
       throw new Error(error);
     }
-    return json(body);
+    return readJson(body, url.origin);
   });
 };
 

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 
+import { codeOf } from '#lib/model/code-of.ts';
 import { ExpectedError } from '#lib/model/expected-error.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
@@ -13,7 +14,7 @@ import { clientOver } from '#lib/runtime/network/http-clients.ts';
 import type { Refusal } from '#lib/runtime/network/gate/refusals.ts';
 import { requestBytes, withClient } from '#lib/runtime/network/request-once.ts';
 
-import { classify, messageOf } from './probe-result.ts';
+import { classify, messageOf, shortened, tooLarge } from './probe-result.ts';
 
 /** One try of a client check, at the host and port of its target. */
 export interface Attempt {
@@ -39,7 +40,7 @@ export class ClientError extends ExpectedError {
   readonly wait: Wait | undefined;
 
   constructor(outcome: Failure, text: string, wait?: Wait) {
-    super(text);
+    super(shortened(text));
     this.wait = wait;
     this.outcome = outcome;
   }
@@ -49,6 +50,13 @@ export class ClientError extends ExpectedError {
 export class LoginRefused extends ClientError {
   constructor(text: string, wait: Wait = 'login') {
     super('denied', text, wait);
+  }
+}
+
+/** The response is longer than we read. That says nothing about other clients. */
+export class TooLarge extends ClientError {
+  constructor(maxBytes: number) {
+    super('denied', `it ${tooLarge(maxBytes)}`, 'too-large');
   }
 }
 
@@ -114,7 +122,7 @@ export const exchange = async <Reply>(
     received = Buffer.concat([received, part]);
     const reply = parse(received);
     if (reply !== null) return reply;
-    if (received.length > MAX_BYTES) throw new ClientError('denied', 'its reply isn’t understood');
+    if (received.length > MAX_BYTES) throw new TooLarge(MAX_BYTES);
   }
   throw new Error('it closed the connection');
 };
@@ -139,7 +147,9 @@ export const requestHttp = async (
   const began = clock.mono();
   const response = await withClient(client, () =>
     requestBytes(client, { url, method, headers, body, signal }),
-  );
+  ).catch((cause: unknown) => {
+    throw codeOf(cause) === 'UND_ERR_RES_EXCEEDED_MAX_SIZE' ? new TooLarge(MAX_BYTES) : cause;
+  });
   return {
     status: response.status,
     text: new TextDecoder().decode(response.body),

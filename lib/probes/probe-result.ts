@@ -54,6 +54,12 @@ export const MAX_BODY_BYTES = 4 * 1024 * 1024;
 export const tooLarge = (maxBytes = MAX_BODY_BYTES): string => `answered more than ${maxBytes / 2 ** 20} MiB`;
 export const isTooLarge = (error: string | null): boolean => /answered more than \d+ MiB$/.test(error ?? '');
 
+const MAX_ERROR_CHARS = 1000;
+/** A server's error text goes into verdicts, events and messages. */
+export const shortened = (text: string): string =>
+  // A slice would keep the whole text in memory.
+  text.length <= MAX_ERROR_CHARS ? text : `${Buffer.from(text.slice(0, MAX_ERROR_CHARS)).toString()}…`;
+
 const UNREACHABLE = new Set([
   'EHOSTUNREACH',
   'ENETUNREACH',
@@ -88,7 +94,7 @@ export const classify = (error: unknown): Exclude<ProbeOutcome, 'ok' | 'slow'> =
 /** OpenSSL errors start with a thread id and end with a source location; the message is in between. */
 const OPENSSL = /^[0-9A-F]+:error:[0-9A-F]+:[^:]*:[^:]*:([^:]+):.*?(SSL alert number \d+)?$/;
 export const messageOf = (error: unknown): string => {
-  const text = (error instanceof Error ? error.message : String(error)).trim();
+  const text = shortened(error instanceof Error ? error.message : String(error)).trim();
   const parts = OPENSSL.exec(text);
   if (parts !== null) return `${parts[1]}${parts[2] === undefined ? '' : ` (${parts[2]})`}`;
   return text.replace(
@@ -137,7 +143,7 @@ export class Landing {
       monoAt,
       outcome,
       rttMs: outcome === 'timeout' ? null : monoAt - this.#sentMono,
-      error,
+      error: error && shortened(error),
       body: more.body ?? null,
       status: more.status ?? null,
       date: more.date,

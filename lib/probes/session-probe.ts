@@ -3,7 +3,8 @@ import type { Socket } from 'node:net';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import { withPlace } from '#lib/runtime/network/with-place.ts';
 
-import { Landing } from './probe-result.ts';
+import { TooLarge } from './client-attempt.ts';
+import { Landing, shortened } from './probe-result.ts';
 import type { Prober, ProberOptions } from './probe-result.ts';
 
 /** An open connection of a library that speaks the server's own protocol. */
@@ -29,6 +30,8 @@ export interface SessionKind {
     /** The server only rejected this request, so the session goes on. */
     readonly isRejection?: boolean;
   };
+  /** Whether the rules of its systems read a `denial`, so that a response that is too large can count as a sign of life. */
+  readonly hasDenials?: boolean;
   readonly onTimeout?: () => void;
   /** How long to await a request after its timeout. Undefined: as usual. */
   readonly waitOf?: (socket: Socket) => Wait | undefined;
@@ -42,7 +45,7 @@ const toJson = (value: object): Uint8Array =>
 /** Sends requests over one session, which is held between probes. */
 export const createSessionProber = (
   { host, port }: { readonly host: string; readonly port: number },
-  { open: openSession, describe, onTimeout, waitOf }: SessionKind,
+  { open: openSession, describe, onTimeout, waitOf, hasDenials = false }: SessionKind,
   { clock, onReset }: ProberOptions,
 ): Prober => {
   const where = `${host}:${port}`;
@@ -52,6 +55,11 @@ export const createSessionProber = (
   /** A session may return the same object again, which can be large. */
   let last: { readonly value: object; readonly body: Uint8Array } | null = null;
 
+  const describeLarge = ({ message: error }: TooLarge): ReturnType<typeof describe> => ({
+    outcome: hasDenials ? 'ok' : 'http-status',
+    error,
+    status: null,
+  });
   const drop = (): void => {
     const old = held;
     held = null;
@@ -92,9 +100,14 @@ export const createSessionProber = (
           landing.land('ok', null, { body: last.body });
         })
         .catch((cause: unknown) => {
-          const { outcome, error, status, isRejection = false } = describe(cause);
+          const {
+            outcome,
+            error,
+            status,
+            isRejection = false,
+          } = cause instanceof TooLarge ? describeLarge(cause) : describe(cause);
           if (held === used && !(isOpen && isRejection)) drop();
-          if (outcome === 'ok') landing.land('ok', null, { body: toJson({ denial: error }) });
+          if (outcome === 'ok') landing.land('ok', null, { body: toJson({ denial: shortened(error) }) });
           else landing.land(outcome, withPlace(where, error), { status });
         });
       return {

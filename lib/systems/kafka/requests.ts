@@ -1,5 +1,6 @@
 import type { Connection } from '@platformatic/kafka';
 
+import { ExpectedError } from '#lib/model/expected-error.ts';
 import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 
 import { isOlderThan, listBrokers, listServing } from './brokers.ts';
@@ -74,7 +75,8 @@ export const callOver =
       return await api.async(connection, ...request);
     } catch (error) {
       if (error instanceof library.ResponseError) return error.response;
-      throw error;
+      // The library only says that the connection was closed.
+      throw connection.socket?.errored instanceof ExpectedError ? connection.socket.errored : error;
     }
   };
 

@@ -3,13 +3,14 @@ import type { IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { RequestOptions } from 'node:https';
 import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
 
 import type { KubeConfig } from '@kubernetes/client-node';
 import { z } from 'zod';
 
 import type { Ms } from '#lib/model/time.ts';
 import { VERSION } from '#lib/runtime/installation.ts';
+
+import { readJson } from '../../read-json.ts';
 
 type Query = Readonly<Record<string, string | undefined>>;
 
@@ -43,7 +44,7 @@ export const statusError = (status: unknown, code = 0): Error => {
   });
 };
 
-const jsonIn = async (response: IncomingMessage): Promise<unknown> => JSON.parse(await text(response));
+const jsonIn = (response: IncomingMessage): Promise<unknown> => readJson(response, 'the Kubernetes API');
 
 /** The library's own requests would keep every object whole, and can't read a long list in pages. */
 export const openApi = (connection: KubeConfig): KubernetesApi => {

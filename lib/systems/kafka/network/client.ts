@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { API } from '@platformatic/kafka';
 
 import type { ClientReport, ClientResult } from '#lib/model/targets/client-check.ts';
-import { ClientError, failureOf, LoginRefused } from '#lib/probes/client-attempt.ts';
+import { ClientError, failureOf, LoginRefused, TooLarge } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
 import { reportIfDue } from '#lib/probes/client-report.ts';
 import { runStep } from '#lib/probes/queued-attempt.ts';
@@ -51,6 +51,7 @@ const open = async (attempt: Attempt) => {
     isUnreached = false;
     return { library, call, apiKeys, isBroker: apiKeys.some(({ apiKey }) => apiKey === METADATA_API) };
   } catch (cause) {
+    if (cause instanceof TooLarge) throw cause;
     if (signal.aborted) throw new ClientError('unreachable', 'no connection in time');
     const { outcome, error, status } = describeError(cause);
     // `connectKafka` has counted the refusal, and holds the next login back.

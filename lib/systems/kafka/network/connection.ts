@@ -9,6 +9,7 @@ import { hasPassword, tlsOptions } from '#lib/model/targets/access.ts';
 import type { SaslMechanism } from '#lib/model/targets/access.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
+import { limitResponses, reasonOf } from '#lib/probes/response-limit.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 import { BLOCKED_CODE } from '#lib/runtime/network/connector.ts';
 import type { Caller } from '#lib/runtime/network/gate/waits.ts';
@@ -26,6 +27,8 @@ export interface KafkaConnection {
 
 /** By default, the caller decides when to give up. */
 const TIMEOUT_MS: Ms = 2 ** 31 - 1;
+/** The metadata of about 350,000 partitions with three replicas. */
+const MAX_RESPONSE_BYTES = 16 * 2 ** 20;
 const KEEP_ALIVE_MS: Ms = 5000;
 /** Kafka's error codes. */
 const UNSUPPORTED_SASL_MECHANISM = 33;
@@ -181,9 +184,12 @@ export const connectKafka = async (
     const connecting = connection.connect(address, place.port);
     signal.addEventListener('abort', abort);
     connector.watch(connection.socket, address);
+    limitResponses(connection.socket, MAX_RESPONSE_BYTES);
     // Without packets, we would never learn that the host of an overdue request is gone.
     onSocket(connection.socket.setKeepAlive(true, KEEP_ALIVE_MS));
-    await connecting;
+    await Promise.resolve(connecting).catch((cause: unknown) =>
+      Promise.reject(reasonOf(cause, connection.socket)),
+    );
     connector.certificates.note(place.host, place.port, access, connection.socket);
     return { library, connection };
   };

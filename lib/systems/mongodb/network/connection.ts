@@ -8,6 +8,7 @@ import type { Document } from 'bson';
 
 import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import type { Access } from '#lib/model/targets/access.ts';
+import { TooLarge } from '#lib/probes/client-attempt.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import { decodeBson } from '../bson.ts';
@@ -65,7 +66,10 @@ const createCalls = (socket: Socket): MongoConnection => {
     while (received.length >= HEADER_BYTES) {
       const length = received.readInt32LE(0);
       if (length < HEADER_BYTES + PREFIX_BYTES || length > MAX_REPLY_BYTES) {
-        socket.destroy(new Error('this isn’t a response of MongoDB'));
+        const isLarge = length > MAX_REPLY_BYTES && received.readInt32LE(12) === OP_MSG;
+        socket.destroy(
+          isLarge ? new TooLarge(MAX_REPLY_BYTES) : new Error('this isn’t a response of MongoDB'),
+        );
         return;
       }
       if (received.length < length) return;

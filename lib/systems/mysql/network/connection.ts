@@ -7,6 +7,7 @@ import { tlsOptions } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { greeterOf } from '#lib/probes/greetings/greeter.ts';
+import { limitResponses } from '#lib/probes/response-limit.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import type { NamedRow } from '../channels.ts';
@@ -61,6 +62,15 @@ const query = (connection: Connection, sql: string): Promise<Table> =>
     });
   });
 
+/** The library replaces our socket by one with TLS before the login, and has no event for that. */
+const onTls = (connection: Connection, listener: (socket: Socket) => void): void => {
+  const startTls = Reflect.get(connection, 'startTLS');
+  Reflect.set(connection, 'startTLS', (...args: unknown[]) => {
+    Reflect.apply(startTls, connection, args);
+    listener(Reflect.get(connection, 'stream'));
+  });
+};
+
 /**
  * Logs in to a server. The library is loaded once something accepts connections.
  * @param signal ends the connection
@@ -78,6 +88,7 @@ export const connectMysql = async (
   let close = (): void => void stream.destroy();
   signal.addEventListener('abort', () => close());
   if (socket === undefined) await once(stream, 'connect');
+  limitResponses(stream);
   const { createConnection } = await import('./library.ts');
   const connection = createConnection({
     stream,
@@ -89,6 +100,7 @@ export const connectMysql = async (
     allowPublicKeyRetrieval: acceptsPublicKey,
     ...(isTls ? { ssl: { ...tlsOptions(access), verifyIdentity: access.tls?.insecure !== true } } : {}),
   });
+  onTls(connection, limitResponses);
   connection.on('error', () => undefined); // queries in flight fail with it
   await new Promise<void>((resolve, reject) => {
     connection.once('connect', () => resolve());

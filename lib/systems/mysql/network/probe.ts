@@ -93,6 +93,7 @@ const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptio
       },
       describe,
       waitOf,
+      hasDenials: true,
     },
     options,
   );

@@ -16,6 +16,7 @@ import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { ClientError, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt } from '#lib/probes/client-attempt.ts';
+import { limitResponses, reasonOf } from '#lib/probes/response-limit.ts';
 import { NotPermitted, TurnedAway } from '#lib/systems/service/client-errors.ts';
 
 import { FULL, FULL_REPLY } from './greeting.ts';
@@ -84,6 +85,7 @@ export const withSession = async <T>(
 ): Promise<T> => {
   const { authorization } = target.access;
   let client: NatsConnection | undefined;
+  limitResponses(greeted.socket);
   try {
     // The library takes the factory before `connect` returns.
     setTransportFactory({ factory: () => transportOver(greeted) });
@@ -96,7 +98,7 @@ export const withSession = async <T>(
     });
     return await work(client);
   } catch (cause) {
-    throw translated(cause);
+    throw translated(reasonOf(cause, greeted.socket));
   } finally {
     void client?.close();
   }

@@ -24,6 +24,7 @@ const createProber = (target: WireTarget<'status'>, options: ProberOptions): Pro
         return openStatusSession(target, options, signal, onSocket, () => (isInTheWay = true));
       },
       describe,
+      hasDenials: true,
       // A backend that hangs outlasts its client, and keeps its slot.
       waitOf: ({ bytesRead }) => (bytesRead === 0 ? undefined : 'uncancellable'),
     },

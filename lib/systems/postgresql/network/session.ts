@@ -12,6 +12,7 @@ import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
 import type { Attempt } from '#lib/probes/client-attempt.ts';
+import { limitResponses } from '#lib/probes/response-limit.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 /** The server asks for a password, and there is none. It doesn't log a client that leaves at this point. */
@@ -86,6 +87,10 @@ export const logIn = async (
     signal.throwIfAborted();
     connector.watch(socket, address);
     const client = clientOf(place, address, socket, isTls);
+    limitResponses(socket);
+    client.connection.once('sslconnect', () => {
+      if (client.connection.stream instanceof Socket) limitResponses(client.connection.stream);
+    });
     await client.connect().catch((cause: unknown) => {
       // The server logs a client that leaves without ending TLS.
       client.connection.stream.end();

@@ -12,6 +12,7 @@ import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError, LoginRefused } from '#lib/probes/client-attempt.ts';
 import type { Attempt } from '#lib/probes/client-attempt.ts';
+import { limitResponses, overhear, reasonOf } from '#lib/probes/response-limit.ts';
 import { secureOptions } from '#lib/runtime/network/secure-options.ts';
 import { NotPermitted, TurnedAway } from '#lib/systems/service/client-errors.ts';
 
@@ -47,15 +48,6 @@ const withSocket = <T>(open: () => T, onSocket: (socket: Socket) => void): T => 
   }
 };
 
-/** Keeps the last bytes from the server, because the library drops the reason why a virtual host can't be opened. */
-const overhear = (socket: Socket, onBytes: (bytes: Buffer) => void): void => {
-  const push = socket.push.bind(socket);
-  socket.push = (chunk: unknown): boolean => {
-    if (Buffer.isBuffer(chunk)) onBytes(chunk);
-    return push(chunk);
-  };
-};
-
 /** The text in a frame with `connection.close`, which follows its length. */
 const closingTextIn = (frame: Buffer): string =>
   frame.toString('utf8', TEXT_AT, TEXT_AT + (frame[TEXT_AT - 1] ?? 0));
@@ -83,11 +75,15 @@ export const withChannel = async <T>(
   const hostname = await connector.resolve(host, port, signal);
   signal.throwIfAborted();
   const ended = Promise.withResolvers<never>();
+  let opened: Socket | undefined;
   let last: Buffer = Buffer.alloc(0);
   /** A node with an alarm doesn't read from a publisher, so it wouldn't notice that we have left. */
   let mayLeaveEarly = false;
   const onSocket = (socket: Socket): void => {
-    overhear(socket, (bytes) => (last = bytes));
+    opened = socket;
+    // The library drops the reason why a virtual host can't be opened.
+    overhear(socket, (bytes) => (last = bytes).length > 0);
+    limitResponses(socket);
     connector.watch(socket, hostname);
     socket.once('secureConnect', () => connector.certificates.note(host, port, access, socket));
     keepOpen?.(() =>
@@ -133,6 +129,6 @@ export const withChannel = async <T>(
     }
   };
   return Promise.race([run(), ended.promise]).catch((cause: unknown) => {
-    throw translated(cause, last);
+    throw translated(reasonOf(cause, opened), last);
   });
 };

@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { decodeMultiStream, encode } from '@msgpack/msgpack';
 
 import type { Access } from '#lib/model/targets/access.ts';
+import { TooLarge } from '#lib/probes/client-attempt.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export interface SerfPlace {
@@ -47,7 +48,7 @@ export const connectSerf = async (
     for await (const event of received)
       for (const part of event) {
         bytes += part.length;
-        if (bytes > MAX_REPLY_BYTES) throw new Error(NOT_SERF);
+        if (bytes > MAX_REPLY_BYTES) throw new TooLarge(MAX_REPLY_BYTES);
         yield part;
       }
   };

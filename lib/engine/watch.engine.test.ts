@@ -114,36 +114,43 @@ test('a probe that throws is an error of its node, and the others are still moni
   }
 });
 
-test('a member that lists 40,000 members is a read error of its own, and other nodes are still monitored', () => {
-  const config =
-    'clusters:\n  - name: kv\n    system: etcd\n    members: [{ node: n1, address: "10.0.0.1:1" }]\n' +
-    'heartbeats:\n  - name: web\n    static_configs: [{ targets: ["10.0.0.2:1"] }]\n';
-  const members = Array.from({ length: 40_000 }, (_, i) => ({ ID: `${i + 1}` }));
-  let isGone = false;
-  const { watch, run, end } = play(config, (url) => {
-    if (url.hostname === '10.0.0.2') return isGone ? { outcome: 'refused' } : { outcome: 'ok', body: {} };
-    const header = { member_id: '1' };
-    return url.pathname.endsWith('/member/list')
-      ? { outcome: 'ok', body: { header, members } }
-      : { outcome: 'ok', body: { header, leader: '1', raftTerm: '2', raftIndex: '9' } };
+for (const [what, members, error] of [
+  [
+    'lists 40,000 members',
+    Array.from({ length: 40_000 }, (_, i) => ({ ID: `${i + 1}` })),
+    'it lists more than 250 members or peers',
+  ],
+  ['has a name of 1 MB', [{ ID: '1', name: 'n'.repeat(1e6) }], 'it reports a text of more than 128 KiB'],
+] as const)
+  test(`a member that ${what} is a read error of its own, and other nodes are still monitored`, () => {
+    const config =
+      'clusters:\n  - name: kv\n    system: etcd\n    members: [{ node: n1, address: "10.0.0.1:1" }]\n' +
+      'heartbeats:\n  - name: web\n    static_configs: [{ targets: ["10.0.0.2:1"] }]\n';
+    let isGone = false;
+    const { watch, run, end } = play(config, (url) => {
+      if (url.hostname === '10.0.0.2') return isGone ? { outcome: 'refused' } : { outcome: 'ok', body: {} };
+      const header = { member_id: '1' };
+      return url.pathname.endsWith('/member/list')
+        ? { outcome: 'ok', body: { header, members } }
+        : { outcome: 'ok', body: { header, leader: '1', raftTerm: '2', raftIndex: '9' } };
+    });
+    const live = () => watch.services.detection.changesSince(0);
+    const stateOf = (node: string) => live().nodes.find(({ status }) => status.id === node)?.status.state;
+    try {
+      run(20_000);
+      assert.deepEqual([stateOf('n1'), stateOf('10.0.0.2:1')], ['up', 'up']);
+      const kv = live().clusters.find(({ status }) => status.id === 'kv');
+      assert.deepEqual(
+        kv?.status.members.map(({ node, readError }) => [node, readError]),
+        [['n1', error]],
+      );
+      isGone = true;
+      run(20_000);
+      assert.notEqual(stateOf('10.0.0.2:1'), 'up');
+    } finally {
+      end();
+    }
   });
-  const live = () => watch.services.detection.changesSince(0);
-  const stateOf = (node: string) => live().nodes.find(({ status }) => status.id === node)?.status.state;
-  try {
-    run(20_000);
-    assert.deepEqual([stateOf('n1'), stateOf('10.0.0.2:1')], ['up', 'up']);
-    const kv = live().clusters.find(({ status }) => status.id === 'kv');
-    assert.deepEqual(
-      kv?.status.members.map(({ node, readError }) => [node, readError]),
-      [['n1', 'it lists more than 250 members or peers']],
-    );
-    isGone = true;
-    run(20_000);
-    assert.notEqual(stateOf('10.0.0.2:1'), 'up');
-  } finally {
-    end();
-  }
-});
 
 test('requests the member lists of the others as soon as a member is down', () => {
   const members = [1, 2, 3].map((i) => `{ node: n${i}, address: "10.0.0.${i}:1" }`).join(', ');

@@ -23,6 +23,15 @@ export const isUnasked = ({ hold, outcome }: ProbeAnswer): boolean =>
 
 export type Read = Pick<Reading, 'error' | 'isDenied' | 'fields'>;
 
+/** Names and errors are quoted in every verdict. The longest honest text is a set of GTIDs from thousands of servers. */
+const MAX_TEXT_KIB = 128;
+
+const hasLongText = (value: unknown): boolean => {
+  if (typeof value === 'string') return value.length > MAX_TEXT_KIB * 1024;
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return false;
+  return (value instanceof Map ? [...value] : Object.values(value)).some(hasLongText);
+};
+
 /** Reads a response body, using the adapter's rules. */
 const readBody = (
   endpoint: Endpoint | undefined,
@@ -35,6 +44,8 @@ const readBody = (
   const error = listError(rules, body);
   if (error !== null) return { error, isDenied: true, fields: {} };
   const fields = evaluateAll(rules, body, node, known);
+  if (bytes.length > MAX_TEXT_KIB * 1024 && hasLongText(fields))
+    return { error: `it reports a text of more than ${MAX_TEXT_KIB} KiB`, isDenied: true, fields: {} };
   return typeof fields.denial === 'string'
     ? { error: fields.denial, isDenied: true, fields: {} }
     : { error, isDenied: false, fields };

@@ -106,6 +106,6 @@ test('what isn’t Serf is reported as such, and can’t fill the memory', async
     const port = await serveSerf((command) => (command === 'handshake' && reply.length > 1000 ? [] : reply));
     const { outcome, error } = await proberOf(port, 'self')();
     assert.equal(outcome, 'http-status');
-    assert.match(error ?? '', /isn’t a response of Serf/);
+    assert.match(error ?? '', reply.length > 1000 ? /answered more than 1 MiB/ : /isn’t a response of Serf/);
   }
 });

@@ -10,7 +10,7 @@ import { z } from 'zod';
 import type { Ms } from '#lib/model/time.ts';
 import { VERSION } from '#lib/runtime/installation.ts';
 
-import { readJson } from '../../read-json.ts';
+import { readJson } from '#lib/discovery/read-json.ts';
 
 type Query = Readonly<Record<string, string | undefined>>;
 

@@ -1,5 +1,5 @@
 # In the root of a checkout:
-#   docker build -f deploy/Dockerfile --build-arg QUORATE_COMMIT=$(git rev-parse --short=8 HEAD) -t quorate:0.5.0 .
+#   docker build -f deploy/Dockerfile --build-arg QUORATE_COMMIT=$(git rev-parse --short=8 HEAD) -t quorate:0.6.0 .
 FROM node:24-bookworm-slim AS build
 WORKDIR /src
 COPY .npmrc package.json package-lock.json ./

@@ -27,6 +27,7 @@ const SURROUNDINGS: readonly (readonly [keys: readonly string[], file: string])[
   [['status', 'follow_redirects'], `heartbeats: [{ name: a, ${TARGETS}, pull: { HERE } }]`],
   [['rcode', 'transport'], `heartbeats: [{ name: a, ${TARGETS}, dns: { name: a.example, HERE } }]`],
   [['closed'], `heartbeats: [{ name: a, ${TARGETS}, push: { interval: 1s, HERE } }]`],
+  [['push'], 'heartbeats: [{ name: a, HERE }]'],
   [['action'], 'relabel_configs: [{ HERE }]'],
   [['password', 'password_file'], 'basic_auth: { username: a, HERE }'],
   [['roles', 'token_endpoint_auth_method', 'end_session'], `{ ${SELF}, auth: { oidc: { ${OIDC}, HERE } } }`],

@@ -1,5 +1,5 @@
 import { SCOPE_PERMISSIONS } from '#lib/accounts/principal.ts';
-import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
+import { builtinGroups, limitRules } from '#lib/alerting/rules/builtin-rules.ts';
 import { routes } from '#lib/engine/api/routes.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Description } from '#lib/http/route.ts';
@@ -24,7 +24,7 @@ export const alertsPage = (): string =>
       const system = systemOf(name);
       const more = system === null ? '' : ` See also [${system.name}](../systems/${pageOf(name)}).`;
       return [
-        `## ${system?.name ?? 'General'}`,
+        `## ${system?.name ?? (name === limitRules.name ? 'Limits' : 'General')}`,
         `Evaluated every ${formatDuration(intervalMs)}.${more}`,
         table(
           ['Alert', 'Severity', 'For', 'Summary', 'Expression'],

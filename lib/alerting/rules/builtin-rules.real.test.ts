@@ -13,9 +13,10 @@ import { checkExpr } from './expr.ts';
 import { readRuleFile } from './file.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
-import { BUILTIN_IDS, builtinGroups, builtinRules } from './builtin-rules.ts';
+import { BUILTIN_IDS, builtinGroups, builtinRules, limitRules } from './builtin-rules.ts';
 import { testFileOf, TESTS } from './builtin-tests.ts';
 import { FINDING_RULES } from './finding-rules.ts';
+import { LIMIT_RULES } from './limit-rules.ts';
 import { OWN_RULES } from './own-rules.ts';
 import { toYaml } from './to-yaml.ts';
 import { failureText, runTestFile } from './unit-test/run.ts';
@@ -65,14 +66,14 @@ void test('the unit tests of the built-in rules pass', () => {
 });
 
 void test('the rules of a system are there only while it is monitored, and its page names them', () => {
-  assert.deepEqual(builtinGroups(new Set(['auto', 'raft', 'serf'])), [builtinRules]);
+  assert.deepEqual(builtinGroups(new Set(['auto', 'raft', 'serf'])), [builtinRules, limitRules]);
   assert.deepEqual(
     builtinGroups(new Set(['redis', 'etcd'])).map(({ name }) => name),
-    ['quorate', 'etcd', 'redis'],
+    ['quorate', 'limits', 'etcd', 'redis'],
   );
   assert.equal(BUILTIN_IDS.size, rules.length, 'two rules have the same name');
   const docs = path.join(import.meta.dirname, '../../../docs/systems');
-  for (const group of all.slice(1)) {
+  for (const group of all.slice(2)) {
     const page = readFileSync(path.join(docs, `${group.name}.md`), 'utf8');
     for (const { name } of group.rules) assert.ok(page.includes(`\`${name}\``), `${group.name}: ${name}`);
   }
@@ -104,6 +105,10 @@ void test(
   () => {
     const scratch = written();
     const testsOf = new Map(SYSTEMS.map(({ id, rules: own = [] }) => [id, own.map(({ tests }) => tests)]));
+    testsOf.set(
+      limitRules.name,
+      LIMIT_RULES.map(({ tests }) => tests),
+    );
     for (const group of all) {
       // Prometheus would pass on the annotations that are settings to Quorate.
       const plain = group.rules.map((rule) => ({

@@ -210,7 +210,6 @@ const FOR_ALL: readonly BuiltinRule[] = [
   ...GENERAL.map((rule) => ({ ...rule, tests: TESTS[rule.name] ?? '' })),
   ...FINDING_RULES,
   ...CERTIFICATE_RULES,
-  ...LIMIT_RULES,
   ...RISK_RULES,
   ...PROBE_RULES,
   ...[...OWN_RULES, ...SERVICE_RULES, ...SITE_RULES].map((rule) => ({
@@ -224,11 +223,17 @@ export const builtinRules = groupOf('quorate', FOR_ALL, 5000);
 
 /** How each built-in rule is declared, by its name. */
 export const DECLARED_RULES: ReadonlyMap<string, BuiltinRule> = new Map(
-  [...FOR_ALL, ...SYSTEMS.flatMap(({ rules = [] }) => rules)].map((rule) => [rule.name, rule]),
+  [...FOR_ALL, ...LIMIT_RULES, ...SYSTEMS.flatMap(({ rules = [] }) => rules)].map((rule) => [
+    rule.name,
+    rule,
+  ]),
 );
 
 /** Their series are written as often. */
 const SYSTEM_MS = 15_000;
+
+/** A group of their own, so that thousands of full disks don't keep the alert of a dead node waiting. */
+export const limitRules = groupOf('limits', LIMIT_RULES, SYSTEM_MS);
 
 /** The rules of systems. Several may have the same ones, if they are the same system read in different ways. */
 const systemRules = [...Map.groupBy(SYSTEMS, ({ rules }) => rules)].flatMap(([rules, systems]) => {
@@ -238,7 +243,7 @@ const systemRules = [...Map.groupBy(SYSTEMS, ({ rules }) => rules)].flatMap(([ru
 
 /** All built-in rules by name, also those for systems that aren't monitored. */
 export const BUILTIN_RULES: ReadonlyMap<string, Rule> = new Map(
-  [builtinRules, ...systemRules.map(({ group }) => group)].flatMap(({ rules }) =>
+  [builtinRules, limitRules, ...systemRules.map(({ group }) => group)].flatMap(({ rules }) =>
     rules.map((rule) => [rule.name, rule]),
   ),
 );
@@ -249,11 +254,13 @@ export const declarationOf = ({ id, name }: Rule): BuiltinRule | undefined =>
   BUILTIN_IDS.has(id) ? DECLARED_RULES.get(name) : undefined;
 
 /** Whether a built-in rule is about what the members of one system report. */
-export const isOfSystem = ({ group }: Rule): boolean => group !== builtinRules.name;
+export const isOfSystem = ({ group }: Rule): boolean =>
+  group !== builtinRules.name && group !== limitRules.name;
 
 /** The rules for all clusters, and those for the given systems. */
 export const builtinGroups = (systems: ReadonlySet<string>): RuleGroup[] => [
   builtinRules,
+  limitRules,
   ...systemRules.flatMap(({ ids, group }) => (ids.some((id) => systems.has(id)) ? group : [])),
 ];
 

@@ -20,7 +20,7 @@ interface Fault {
   readonly at: Ms;
 }
 
-const systemGroups = builtinGroups(new Set(SYSTEMS.map(({ id }) => id))).slice(1);
+const systemGroups = builtinGroups(new Set(SYSTEMS.map(({ id }) => id))).slice(2);
 const faults = systemGroups.flatMap(({ name: group, rules }) =>
   rules.flatMap(({ name: rule, expr, tests }): Fault[] => {
     const read = readTestFile(tests ?? '', rule);

@@ -318,12 +318,13 @@ test('reports an invalid rule file and loads the others; removing a rule ends it
   const text = 'rule_files: ["*.rules.yml"]\n';
   const config = configOf(text, path.join(folder, 'quorate.yml'));
   const monitor = await start(folder, config);
-  await eventually('the files are loaded', () => monitor.alerting.rules.list().groups.length > 1);
+  await eventually('the files are loaded', () => monitor.alerting.rules.list().groups.length > 2);
   const { groups, problems } = monitor.alerting.rules.list();
   assert.deepEqual(
     groups.map((group) => [group.source, group.name]),
     [
       ['builtin', 'quorate'],
+      ['builtin', 'limits'],
       ['file', 'g'],
     ],
   );
@@ -333,7 +334,7 @@ test('reports an invalid rule file and loads the others; removing a rule ends it
     .append({ at: START, values: [{ labels: { __name__: 'one' }, value: 1 }], stale: [] });
   await monitor.advance(2000);
   await eventually('fires', () => monitor.states().includes('A firing'));
-  const rule = groups[1]?.rules[0]?.rule;
+  const rule = groups[2]?.rules[0]?.rule;
   await assert.rejects(
     monitor.alerting.rules.edit([
       { id: rule?.id ?? '', change: 'edited', draft: rule ?? assert.fail(), expected: 1, actor: null },

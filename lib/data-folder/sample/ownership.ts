@@ -1,4 +1,4 @@
-import { builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
+import { builtinGroups } from '#lib/alerting/rules/builtin-rules.ts';
 import type { AlertStatus, IncidentStatus, ProjectionJson } from '#lib/events/projection.ts';
 import type { Tomb } from '#lib/metrics/tsdb/tomb.ts';
 import type { NewEvent } from '#lib/model/event.ts';
@@ -16,7 +16,13 @@ const DERIVED: readonly (readonly Matcher[])[] = [
   [{ name: '__name__', op: '=~', value: 'quorate_.+' }],
   [
     { name: '__name__', op: '=~', value: 'ALERTS|ALERTS_FOR_STATE' },
-    { name: 'alertname', op: '=~', value: builtinRules.rules.map(({ name }) => name).join('|') },
+    {
+      name: 'alertname',
+      op: '=~',
+      value: builtinGroups(new Set())
+        .flatMap(({ rules }) => rules.map(({ name }) => name))
+        .join('|'),
+    },
   ],
 ];
 

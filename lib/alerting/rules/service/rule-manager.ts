@@ -12,6 +12,7 @@ import { createWakeable } from '#lib/runtime/wakeable.ts';
 
 import { restoreAlert } from '../alerting.ts';
 import type { AlertTransition, Enrich, Templates } from '../alerting.ts';
+import { limitRules } from '../builtin-rules.ts';
 import { evaluateGroup, retireRule, unevaluated } from '../group.ts';
 import type { GroupSurroundings, QueryFunc, RuleState } from '../group.ts';
 import { advanceBy } from '../holding.ts';
@@ -218,11 +219,12 @@ export class RuleManager {
     return this.#states.get(id.slice(0, id.lastIndexOf('/')))?.alerts.get(id) ?? null;
   }
 
-  /** Evaluates the built-in rules soon, because the series of a node or cluster have changed. */
+  /** Evaluates the built-in rules soon, because the series of a node or cluster have changed. Those of limits haven't. */
   stateChanged(): void {
     const at = this.#options.clock.wall() + AFTER_CHANGE_MS;
     for (const group of this.#groups)
-      if (group.source === 'builtin') this.#schedule.request(groupIdOf(group), at);
+      if (group.source === 'builtin' && group.name !== limitRules.name)
+        this.#schedule.request(groupIdOf(group), at);
     this.#rest.wake();
   }
 

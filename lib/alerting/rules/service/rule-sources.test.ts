@@ -142,7 +142,7 @@ test('reloads changed, added and removed rule files; an invalid one keeps its la
   );
   const monitor = await start(folder, config);
   await eventually('both files are read', () => fileRules(monitor).join() === 'A one == 1,B one == 1');
-  assert.equal(monitor.alerting.rules.list().groups[1]?.intervalMs, 2000, 'global.evaluation_interval');
+  assert.equal(monitor.alerting.rules.list().groups[2]?.intervalMs, 2000, 'global.evaluation_interval');
   monitor.sample('one', 1);
   await monitor.advance(3000);
   await eventually('both', () => monitor.states().toSorted().join() === 'A firing,B pending');
@@ -265,9 +265,9 @@ test('the rules of a system are there as long as it is monitored, and stay disab
       .list()
       .groups.flatMap(({ rules }) => rules)
       .find(({ rule }) => rule.id === 'ready-etcdNoSpace')?.rule.enabled;
-  assert.deepEqual(groups(), ['quorate']);
+  assert.deepEqual(groups(), ['quorate', 'limits']);
   await monitorCluster('etcd');
-  await eventually('offered', () => groups().join() === 'quorate,etcd');
+  await eventually('offered', () => groups().join() === 'quorate,limits,etcd');
   const alarm = {
     __name__: 'quorate_member_alarm',
     cluster: 'kv',
@@ -287,13 +287,13 @@ test('the rules of a system are there as long as it is monitored, and stay disab
   const then = monitor.clock.now;
   await monitor.advance(1000);
   await monitorCluster(null);
-  await eventually('gone', () => groups().join() === 'quorate');
+  await eventually('gone', () => groups().join() === 'quorate,limits');
   await monitorCluster('etcd');
   await eventually('back', () => isEnabled() === false);
   const past = await monitor.alerting.rules.listAt(then);
   assert.deepEqual(
     past.groups.map(({ name }) => name),
-    ['quorate', 'etcd'],
+    ['quorate', 'limits', 'etcd'],
   );
   await monitor.stop();
 });

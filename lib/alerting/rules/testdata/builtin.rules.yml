@@ -249,7 +249,7 @@ groups:
           summary: "{{ $labels.cluster }} has an alarm that hasn’t ended."
           description: The manual of its system explains the alarm.
       - alert: ClusterDegraded
-        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|foreign|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"contradicted|stranded|state-fault|unstarted|slow-disk|state-unknown|state-passing|state-symptom|not-serving|disagrees|passive|not-streaming|stalled|standing-still|lagging|unlisted|state-forgotten|clients-refused|foreign|counts-fewer"}) unless on (cluster) quorate_cluster_finding{effect=~"stops-.*|hides"}
         for: 1m
         keep_firing_for: 15s
         labels:
@@ -471,33 +471,6 @@ groups:
         annotations:
           summary: The probe of {{ $labels.instance }} is failing.
           description: The blackbox exporter of job {{ $labels.job }} has reported a failure for 1 minute.
-      - alert: LimitNearlyReached
-        expr: quorate_limit_used_ratio{rule=""} > 0.9
-        for: 2m
-        keep_firing_for: 30s
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} has nearly reached a limit."
-          description: Alerts ▸ Risks shows its forecast.
-      - alert: LimitApproaching
-        expr: quorate_limit_time_left_seconds{rule=""} < 86400
-        for: 2m
-        keep_firing_for: 30s
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} is approaching a limit."
-          description: Alerts ▸ Risks shows its forecast.
-      - alert: LimitImminent
-        expr: min without (rule) (quorate_limit_time_left_seconds) < 3600
-        for: 15s
-        keep_firing_for: 1m
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }} is about to reach a limit."
-          description: Alerts ▸ Risks shows its forecast.
       - alert: ReplicationSlotInactive
         expr: max by (cluster, node) (quorate_member_risk{risk="inactive-slot"}) == 1
         for: 1m

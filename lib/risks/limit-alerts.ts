@@ -32,7 +32,7 @@ const isAbout = (limit: Ruled, labels: Labels): boolean => {
 };
 
 /** A limit's alerts have its first one of these, whatever other labels they get. */
-const subjectsOf = ({ target, instance, node, namespace, cluster }: Labels): string[] =>
+export const subjectsOf = ({ target, instance, node, namespace, cluster }: Labels): string[] =>
   [target, instance, node, namespace, cluster].filter((each) => each !== undefined);
 
 /** Finds the limits that an alert with some labels is about. A host may have thousands, each with an alert. */
@@ -46,10 +46,13 @@ export const limitLookup = <T extends Ruled>(limits: readonly T[]): ((labels: La
     }),
     ({ key }) => key,
   );
-  return (labels) =>
-    [...new Set([...subjectsOf(labels), ''])]
-      .flatMap((subject) => index.get(`${subject}\n${labels.part ?? ''}`) ?? [])
-      .flatMap(({ limit }) => (isAbout(limit, labels) ? limit : []));
+  return (labels) => {
+    const found: T[] = [];
+    for (const subject of new Set(subjectsOf(labels)).add(''))
+      for (const { limit } of index.get(`${subject}\n${labels.part ?? ''}`) ?? [])
+        if (isAbout(limit, labels)) found.push(limit);
+    return found;
+  };
 };
 
 /** The alerts about each limit that has any, by its key. */

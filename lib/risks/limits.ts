@@ -13,6 +13,8 @@ import { parsePromql } from '#lib/query/promql/promql.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { withoutExcess } from './excess.ts';
+import type { Excess } from './excess.ts';
 import { NEAR_SHARE } from './forecast.ts';
 import type { History } from './history.ts';
 import { alertsByLimit, labelsOfAlert, limitLookup } from './limit-alerts.ts';
@@ -139,8 +141,8 @@ export const createLimits = (samples: Samples) => {
   }
 
   return {
-    /** Reads and forecasts all limits. Call it every 15 seconds. */
-    *update(topology: Topology & Pick<Projection, 'alerts'>, now: Ms): Task<void> {
+    /** Reads and forecasts all limits. Call it every 15 seconds. @returns the subjects that have too many */
+    *update(topology: Topology & Pick<Projection, 'alerts'>, now: Ms): Task<Excess[]> {
       const all = yield* readLimits(samples, now);
       const unames = (yield* vectorAt(samples, UNAMES, now)).map(({ labels }) => labels);
       const nodesOf = createPlacement(topology, all, unames);
@@ -156,7 +158,8 @@ export const createLimits = (samples: Samples) => {
       // Leaving out one that has an alert would announce its repair.
       const keys = new Set(chosen.map(({ key }) => key));
       const kept = all.filter(({ key }) => alerted.has(key) && !keys.has(key));
-      const limits = yield* track([...chosen, ...kept], alerted, now);
+      const { followed, excess } = withoutExcess([...chosen, ...kept], (key) => alerted.has(key));
+      const limits = yield* track(followed, alerted, now);
       const held = Map.groupBy(
         yield* vectorAt(samples, HELD, now),
         ({ labels }) => `${labels.node} ${labels.resource}`,
@@ -179,6 +182,7 @@ export const createLimits = (samples: Samples) => {
       lookup = null;
       unjudged = new Set((yield* findUnjudged(alerts, all, nodesOf, now)).map(labelsKey));
       turns = { firstAt: Math.min(turns?.firstAt ?? now, now), lastAt: now };
+      return excess;
     },
     current: (): readonly Limit[] => current,
     /** The limits that an alert with these labels is about. */

@@ -8,9 +8,13 @@ import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
+import { limitReached } from '#lib/runtime/troubles.ts';
 
+import { MAX_LIMITS } from '../excess.ts';
+import type { Excess } from '../excess.ts';
 import { riskOfLimit } from '../limit-risks.ts';
 import { createLimits, seriesOf } from '../limits.ts';
+import type { Limit } from '../limits.ts';
 import { listRisks, matchersOf } from '../listing.ts';
 import type { ListedRisk } from '../listing.ts';
 import type { Risk } from '../risk.ts';
@@ -41,9 +45,17 @@ const SHARED_MS: Ms = 5000;
 const scopeOf = ({ clusters, limit }: Risk): string[] | null =>
   clusters.length === 0 || limit?.reading.source.of === 'host' ? null : [...clusters];
 
+const reportExcess = ({ subject, resource, count }: Excess): void =>
+  limitReached(
+    'disks and other limits of one target',
+    `${subject} reports ${count} limits of the resource "${resource}", so only the ${MAX_LIMITS} fullest and those with an alert are watched; drop the others with metric_relabel_configs`,
+  );
+
 /** Forecasts all limits, and lists them with the standing risks. */
 export const createRisks = ({ clock, samples, scheduler, projection, silences }: RisksOptions) => {
   const limits = createLimits(samples);
+  /** The alerts about one limit share its sentences until the next turn. */
+  const described = new Map<Limit, Risk>();
   let shared: { readonly at: Ms; readonly standing: Promise<Risk[]> } | null = null;
 
   const all = async (): Promise<ListedRisk[]> => {
@@ -136,7 +148,10 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
     /** The risk that an alert with these labels is about; null: none. */
     ofAlert: (labels: Labels): Risk | null => {
       const [limit] = limits.limitsOf(labels);
-      return limit === undefined ? null : riskOfLimit(limit, projection(), clock.wall());
+      if (limit === undefined) return null;
+      const risk = described.get(limit) ?? riskOfLimit(limit, projection(), clock.wall());
+      described.set(limit, risk);
+      return risk;
     },
     isUnjudged: (labels: Labels): boolean => limits.isUnjudged(labels, clock.wall()),
     /** @param onReached gets the limits that would explain a failure, after each turn */
@@ -151,7 +166,8 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
           minPauseMs: TURN_MS,
           maxPauseMs: 4 * TURN_MS,
           read: async (at) => {
-            await scheduler.run('rules', limits.update(projection(), at));
+            (await scheduler.run('rules', limits.update(projection(), at))).forEach(reportExcess);
+            described.clear();
             onReached(limits.reached(at));
             return seriesOf(limits.current(), at);
           },

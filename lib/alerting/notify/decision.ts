@@ -7,7 +7,7 @@ import type { AlertChecks, Group } from './alert-group.ts';
 import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
 import { matchesAll } from './matcher.ts';
 import type { LabelMatcher } from './matcher.ts';
-import { knowsFiring, rangAt } from './notification-log.ts';
+import { isListed, knowsFiring, rangAt } from './notification-log.ts';
 import { isMutedAt } from './route.ts';
 import type { Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
@@ -40,7 +40,7 @@ export interface Decision {
 
 const reasonOf = ({ memory, route }: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Reason => {
   const { lastDelivery, inFlight } = memory;
-  if (inFlight.some((message) => message.lastDelivery.firing.includes(alert.id))) return 'sending';
+  if (inFlight.some((message) => isListed(message.lastDelivery.firing, alert.id))) return 'sending';
   if (checks.isMuted(alert, at) || checks.isMaintained?.(alert, at) === true) return 'muted';
   if (checks.isOutOfHours?.(alert, at) === true) return 'hours';
   if (isMutedAt(route, at)) return 'interval';

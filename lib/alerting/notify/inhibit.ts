@@ -57,6 +57,7 @@ export const createInhibitor = (rules: readonly InhibitRule[]) => {
     /** The id of a firing alert that inhibits alerts with these labels; null: none. */
     inhibitedBy: (labels: Labels, context: AlertContext = {}): string | null => {
       for (const [rule, found] of sources) {
+        if (found.size === 0) continue;
         const alike = keysOf(rule, labels, context).flatMap((key) => found.get(key) ?? []);
         if (alike.length === 0 || !matchesAll(rule.targetMatchers, labels, context)) continue;
         // An alert that is source and target can't be inhibited by another such alert, or by itself.

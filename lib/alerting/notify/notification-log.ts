@@ -140,22 +140,32 @@ export const reportedIn = (entries: readonly NotificationLogEntry[]): ReadonlySe
       .flatMap((delivery) => (delivery === null ? [] : [...delivery.firing, ...(delivery.omitted ?? [])])),
   );
 
+/** Each of thousands of alerts is looked up in the same list. */
+const setsOfIds = new WeakMap<readonly string[], ReadonlySet<string>>();
+
+/** Whether a list of a delivery has an alert. */
+export const isListed = (ids: readonly string[] | undefined, alertId: string): boolean => {
+  if (ids === undefined) return false;
+  const set = setsOfIds.get(ids) ?? new Set(ids);
+  setsOfIds.set(ids, set);
+  return set.has(alertId);
+};
+
 /** Whether the integration surely takes an alert for firing after a message. */
 export const knowsFiring = (delivery: Delivery | null, alertId: string): boolean =>
-  delivery !== null && delivery.firing.includes(alertId) && !delivery.resolved.includes(alertId);
+  isListed(delivery?.firing, alertId) && !isListed(delivery?.resolved, alertId);
 
 /** Like `reportedIn`, for one alert. */
 export const isReportedIn = ({ lastDelivery, inFlight }: NotificationLogEntry, alertId: string): boolean =>
   [lastDelivery, ...inFlight.map((each) => each.lastDelivery)].some(
-    (delivery) =>
-      delivery?.firing.includes(alertId) === true || delivery?.omitted?.includes(alertId) === true,
+    (delivery) => isListed(delivery?.firing, alertId) || isListed(delivery?.omitted, alertId),
   );
 
 /** Whether the last message that the integration accepted was sent after the alert had resolved. */
 export const knowsEnd = (lastDelivery: Delivery | null, { id, endsAt, changedAt }: RoutedAlert): boolean => {
   if (endsAt === null || lastDelivery === null || changedAt > lastDelivery.at) return false;
   return (
-    !lastDelivery.firing.includes(id) && (changedAt < lastDelivery.at || lastDelivery.resolved.includes(id))
+    !isListed(lastDelivery.firing, id) && (changedAt < lastDelivery.at || isListed(lastDelivery.resolved, id))
   );
 };
 

@@ -215,7 +215,9 @@ const stepAlert = (
   const holding = advanceBy(before, reading, at, rule.variants?.of(status.labels) ?? rule, missingData);
   if (holding === null) return null;
   const { state, activeAt, firedAt, resolvedAt, keptSince, held } = holding;
-  const { id, labels, annotations, value } = status;
+  const { id, annotations, value } = status;
+  // They are equal, and a new object for each evaluation would leave much old garbage.
+  const { labels } = before ?? status;
   const alert = {
     id,
     ruleId: rule.id,
@@ -309,6 +311,7 @@ export function* evaluateAlerts(
     const changed = transition(was, alert);
     transitions.push(...changed);
     if (changed.length === 0 && alert !== null && isTouched(was, alert)) touched.push(alert);
+    yield;
   }
   const count = [...alerts.values()].filter((alert) => alert.state !== 'resolved').length;
   if (limit > 0 && count > limit)

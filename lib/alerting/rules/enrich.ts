@@ -8,6 +8,7 @@ import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
+import { compareLabels } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { runbookPath } from '#lib/model/alerts/runbooks.ts';
 import { SERVICE_ALERT } from '#lib/model/service.ts';
@@ -85,19 +86,27 @@ export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }
   const joined = (...parts: (Text | string | null | undefined)[]): string =>
     parts.flatMap((part) => (part == null ? [] : typeof part === 'string' ? part : textOf(part))).join(' ');
 
+  /** A limit has up to three alerts. Its risk is a new object at each reading. */
+  const ofRisks = new WeakMap<ToldRisk, Labels>();
+  const factsOfRisk = (risk: ToldRisk): Labels => {
+    const { title, why, next } = risk;
+    const facts = ofRisks.get(risk) ?? {
+      summary: textOf(title),
+      description: joined(why, next),
+      ...summaryAnnotations({ impact: [], cause: why === null ? [] : [why], next }, textOf),
+    };
+    ofRisks.set(risk, facts);
+    return facts;
+  };
+
   const factsOf = (alert: Alert): Labels => {
     const { labels } = alert;
     const { summary, description } = alert.annotations;
     const risk = limitOf(alert);
-    if (risk !== null)
-      return {
-        summary: textOf(risk.title),
-        description: joined(risk.why, risk.next, description),
-        ...summaryAnnotations(
-          { impact: [], cause: risk.why === null ? [] : [risk.why], next: risk.next },
-          textOf,
-        ),
-      };
+    if (risk !== null) {
+      const facts = factsOfRisk(risk);
+      return { ...facts, description: joined(facts.description, description) };
+    }
     const now = projection();
     if (labels.alertname === SERVICE_ALERT) {
       const told = now.incidents
@@ -170,8 +179,10 @@ export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }
     const placed = clusters.length === 0 || alert.state === 'pending' ? alert : { ...alert, clusters };
     // An alert that its rule no longer returns keeps its last annotations, which are complete.
     const isExpanded = alert.annotations !== before?.annotations;
-    return isExpanded && BUILTIN_IDS.has(alert.ruleId)
-      ? { ...placed, annotations: annotationsOf(alert) }
-      : placed;
+    if (!isExpanded || !BUILTIN_IDS.has(alert.ruleId)) return placed;
+    const annotations = annotationsOf(alert);
+    // An unchanged alert keeps sharing its texts with its stored row and its groups.
+    const isSame = before !== null && compareLabels(annotations, before.annotations) === 0;
+    return { ...placed, annotations: isSame ? before.annotations : annotations };
   };
 };

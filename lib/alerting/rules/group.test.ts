@@ -151,3 +151,18 @@ void test('recording rules report an exceeded limit and duplicate series with th
     'vector contains metrics with the same labelset after applying rule labels',
   );
 });
+
+void test('lets other work run between the alerts that it enriches', () => {
+  const many = ['1', '2', '3'].map((i) => ({ labels: { i }, value: 1 }));
+  let enriched = 0;
+  const task = evaluateTask(groupOf([ruleOf('High', { expr: 'x' })]), 100, new Map(), {
+    ...place({ x: many }).around,
+    enrich: (alert) => {
+      enriched += 1;
+      return alert;
+    },
+  });
+  const atPauses = new Set<number>();
+  while (task.next().done !== true) atPauses.add(enriched);
+  assert.deepEqual([...atPauses], [0, 1, 2, 3]);
+});

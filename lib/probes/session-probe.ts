@@ -59,6 +59,8 @@ export const createSessionProber = (
     outcome: hasDenials ? 'ok' : 'http-status',
     error,
     status: null,
+    // The statement that got it is held back, and the next session goes on without it.
+    isRejection: hasDenials && socket?.destroyed === false,
   });
   const drop = (): void => {
     const old = held;

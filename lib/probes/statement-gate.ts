@@ -1,6 +1,7 @@
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 
+import { TooLarge } from './client-attempt.ts';
 import { messageOf } from './probe-result.ts';
 import type { ProberOptions } from './probe-result.ts';
 
@@ -44,7 +45,7 @@ export const createStatementGate = (
         attempts.accepted(name);
         return result;
       } catch (cause) {
-        const kind = waitAfter(cause);
+        const kind = cause instanceof TooLarge ? 'too-large' : waitAfter(cause);
         if (kind !== null) {
           refused.add(name);
           attempts.refused(name, { kind, error: messageOf(cause), cause }, clock.mono());

@@ -20,6 +20,7 @@ import { serveNats } from '../nats/testdata/server.ts';
 import { servePrimary } from '../postgresql/testdata/scripted-primary.ts';
 import { serveAmqp } from '../rabbitmq/testdata/server.ts';
 import { checkOnce, WRITE } from '../testdata/client-check.ts';
+import { probeEverySecond } from '../testdata/every-second.ts';
 import { listen, SERVERS } from '../testdata/login-servers.ts';
 import { probeOnce } from './probe-once.ts';
 
@@ -168,4 +169,19 @@ test('a session may receive more than the limit in all', async () => {
   for (let round = 0; round < 6; round += 1) assert.equal((await rows('SELECT 1'))[0]?.[0]?.length, 2 ** 20);
   stop.abort();
   close();
+});
+
+test('a statement whose response is too large is held back, on a session that stays open', async (t) => {
+  const rows = Array.from({ length: 50 }, () => ({ Connection_name: 'x'.repeat(100_000) }));
+  const { port, queries, connections, close } = await serveMysql({}, (sql) =>
+    sql.includes('SLAVES') ? { rows } : undefined,
+  );
+  t.after(close);
+  const target = { kind: 'wire', protocol: 'mysql', request: 'replication', host: '127.0.0.1', port };
+  const said = await probeEverySecond(
+    { ...target, others: [], isTls: false, access: LOGIN } as ProbeTarget,
+    25,
+  );
+  assert.match(said.at(-1) ?? '', TOO_LARGE);
+  assert.deepEqual([queries.filter((sql) => sql.includes('SLAVES')).length, connections.length], [1, 2]);
 });

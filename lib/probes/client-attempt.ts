@@ -108,7 +108,8 @@ export const connect = async (
   return socket;
 };
 
-const MAX_BYTES = 1024 * 1024;
+/** A status or the reply to a check has a few kilobytes. */
+export const MAX_REPLY_BYTES = 1024 * 1024;
 
 /** Sends bytes, if any, and reads until `parse` finds a whole reply in what has arrived. */
 export const exchange = async <Reply>(
@@ -122,7 +123,7 @@ export const exchange = async <Reply>(
     received = Buffer.concat([received, part]);
     const reply = parse(received);
     if (reply !== null) return reply;
-    if (received.length > MAX_BYTES) throw new TooLarge(MAX_BYTES);
+    if (received.length > MAX_REPLY_BYTES) throw new TooLarge(MAX_REPLY_BYTES);
   }
   throw new Error('it closed the connection');
 };
@@ -138,7 +139,7 @@ export const requestHttp = async (
   const url = new URL(
     `http://${target.host.includes(':') ? `[${target.host}]` : target.host}:${target.port}${path}`,
   );
-  const client = clientOver(socket, url.origin, MAX_BYTES);
+  const client = clientOver(socket, url.origin, MAX_REPLY_BYTES);
   const headers = {
     ...UNTRACED,
     ...(body === null ? {} : { 'content-type': 'application/json' }),
@@ -148,7 +149,7 @@ export const requestHttp = async (
   const response = await withClient(client, () =>
     requestBytes(client, { url, method, headers, body, signal }),
   ).catch((cause: unknown) => {
-    throw codeOf(cause) === 'UND_ERR_RES_EXCEEDED_MAX_SIZE' ? new TooLarge(MAX_BYTES) : cause;
+    throw codeOf(cause) === 'UND_ERR_RES_EXCEEDED_MAX_SIZE' ? new TooLarge(MAX_REPLY_BYTES) : cause;
   });
   return {
     status: response.status,

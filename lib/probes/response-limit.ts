@@ -1,7 +1,6 @@
 import type { Socket } from 'node:net';
 
-import { MAX_BODY_BYTES } from './probe-result.ts';
-import { TooLarge } from './client-attempt.ts';
+import { MAX_REPLY_BYTES, TooLarge } from './client-attempt.ts';
 
 /** Shows the bytes that a socket receives to a listener, before the library that reads it. False drops them. */
 export const overhear = (socket: Socket, onBytes: (bytes: Buffer) => boolean): void => {
@@ -14,7 +13,7 @@ export const overhear = (socket: Socket, onBytes: (bytes: Buffer) => boolean): v
  * would hold any response in memory, and build objects of many times its size.
  * @param socket with TLS, the one that has the plain text
  */
-export const limitResponses = (socket: Socket, maxBytes = MAX_BODY_BYTES): void => {
+export const limitResponses = (socket: Socket, maxBytes = MAX_REPLY_BYTES): void => {
   let [received, written] = [0, socket.bytesWritten];
   overhear(socket, ({ length }) => {
     if (written !== socket.bytesWritten) [received, written] = [0, socket.bytesWritten];

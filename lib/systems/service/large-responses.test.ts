@@ -151,7 +151,7 @@ test('the limit also holds for a login over TLS', async (t) => {
 });
 
 test('a long error text within the limit is shortened', async () => {
-  const text = bytes('SFATAL\0C28000\0M', 'x'.repeat(3 * 2 ** 20), '\0\0');
+  const text = bytes('SFATAL\0C28000\0M', 'x'.repeat(2 ** 19), '\0\0');
   const port = await listen((socket) =>
     socket.on('data', (part: Buffer) =>
       socket.write(part.length === 8 ? 'N' : bytes('E', int32(text.length + 4), text)),
@@ -162,11 +162,11 @@ test('a long error text within the limit is shortened', async () => {
 });
 
 test('a session may receive more than the limit in all', async () => {
-  const { port, close } = await serveMysql(GALERA_STATUS, () => ['x'.repeat(2 ** 20)]);
+  const { port, close } = await serveMysql(GALERA_STATUS, () => ['x'.repeat(2 ** 19)]);
   const stop = new AbortController();
   const place = { host: '127.0.0.1', port, isTls: false, access: LOGIN };
   const { rows } = await connectMysql(place, createConnector(), stop.signal, () => undefined);
-  for (let round = 0; round < 6; round += 1) assert.equal((await rows('SELECT 1'))[0]?.[0]?.length, 2 ** 20);
+  for (let round = 0; round < 6; round += 1) assert.equal((await rows('SELECT 1'))[0]?.[0]?.length, 2 ** 19);
   stop.abort();
   close();
 });

@@ -8,7 +8,7 @@ import type { Document } from 'bson';
 
 import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import type { Access } from '#lib/model/targets/access.ts';
-import { TooLarge } from '#lib/probes/client-attempt.ts';
+import { MAX_REPLY_BYTES, TooLarge } from '#lib/probes/client-attempt.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 import { decodeBson } from '../bson.ts';
@@ -46,7 +46,6 @@ const OP_MSG = 2013;
 const HEADER_BYTES = 16;
 /** Flags, and the kind of the only section. */
 const PREFIX_BYTES = 5;
-const MAX_REPLY_BYTES = 1024 * 1024;
 
 /** The MongoDB wire protocol, without compression: one document in each direction. */
 const createCalls = (socket: Socket): MongoConnection => {

@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { decodeMultiStream, encode } from '@msgpack/msgpack';
 
 import type { Access } from '#lib/model/targets/access.ts';
-import { TooLarge } from '#lib/probes/client-attempt.ts';
+import { MAX_REPLY_BYTES, TooLarge } from '#lib/probes/client-attempt.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
 
 export interface SerfPlace {
@@ -26,7 +26,6 @@ export interface SerfConnection {
 /** A command that the agent rejected. */
 export class SerfError extends Error {}
 
-const MAX_REPLY_BYTES = 1024 * 1024;
 const NOT_SERF = 'this isn’t a response of Serf';
 
 /** Connects to an agent. Its RPC token, if it needs one, is the bearer token. */

@@ -173,7 +173,10 @@ test('of the members that were saved without a proof, only those of another clus
 });
 
 test('a saved member that has replaced the only seed is the primary', async () => {
-  const { explore, proven } = setUp(['down:1'], { 'b:1': mariadb('B', '2', {}) }, ['down:1', 'b:1']);
+  const { explore, proven, time } = setUp(['down:1'], { 'b:1': mariadb('B', '2', {}) }, ['down:1', 'b:1']);
+  await explore('b:1');
+  assert.deepEqual(proven(), ['down:1']);
+  time.now = 10_000;
   await explore('b:1');
   assert.deepEqual(proven(), ['b:1', 'down:1']);
 });

@@ -68,12 +68,16 @@ export const createNeighbors = (
     answering: ReadonlySet<HostPort>,
   ): Promise<HostPort[]> => {
     const now = members.filter((address) => answering.has(address)).join();
+    const isFirst = reviewed.at === -Infinity;
     const isNews = now !== reviewed.answering;
     if (unproven.size === 0 || clock.mono() - reviewed.at < (isNews ? RETRY_MS : reviewed.retryMs)) return [];
     reviewed = { at: clock.mono(), retryMs: Math.min(MAX_RETRY_MS, 2 * reviewed.retryMs), answering: now };
     const { doubted = [], proven = [] } = Object.groupBy(await askAll(members), ({ address }) =>
       unproven.has(address) ? 'doubted' : 'proven',
     );
+    // A member that has missed one request may still tell which of them belong.
+    const isLeft = (address: HostPort): boolean => !unproven.has(address) && answering.has(address);
+    if (proven.length === 0 && (isFirst || members.some(isLeft))) return [];
     const { own, foreign } = await review(doubted, proven, ask);
     for (const { address } of own) unproven.delete(address);
     return foreign.map(({ address }) => address);

@@ -10,22 +10,18 @@ import type { HostPort } from '#lib/model/targets/host-port.ts';
 const neighbors = z.object({
   /** The port on which it listens itself. A replica doesn't tell its own, so this is the best guess. */
   port: z.number(),
-  sources: z.array(
-    z.object({
-      host: z.string(),
-      port: z.number(),
-      /** The `serverId` that it has found there; empty: none yet, or the system has none. */
-      id: z.string(),
-      isHeard: z.boolean(),
-      lastHeardMs: z.number().nullable(),
-    }),
-  ),
+  /** Null: it has none, or several. */
+  source: z
+    .object({ host: z.string(), port: z.number(), isHeard: z.boolean(), lastHeardMs: z.number().nullable() })
+    .nullable(),
+  /** All of its sources, each with the `serverId` that it has found there; empty: none yet, or the system has none. */
+  upstreams: z.array(z.object({ host: z.string(), port: z.number(), id: z.string() })).default([]),
   replicaHosts: z.array(z.string()),
 });
 /** Whom a server replicates from, and who replicates from it. A system with `listsNeighbors` has this in its status. */
 export type Neighbors = z.infer<typeof neighbors>;
 
-const NONE: Neighbors = { port: 0, sources: [], replicaHosts: [] };
+const NONE: Neighbors = { port: 0, source: null, upstreams: [], replicaHosts: [] };
 
 const neighborsIn = (body: Body): Neighbors =>
   (body.kind === 'json' ? z.object({ neighbors }).safeParse(body.value).data?.neighbors : null) ?? NONE;
@@ -40,16 +36,14 @@ const addressOf = (host: string, port: number, own: HostPort | null): HostPort |
   addressAt(own !== null && /^(?:\/.*|localhost|127\.0\.0\.1|::1|)$/.test(host) ? hostOf(own) : host, port);
 
 const placesIn = (url: unknown, body: Body) => {
-  const { port, sources, replicaHosts } = neighborsIn(body);
-  // The sources of one replica may well belong to different clusters.
-  const [source = null] = sources.length === 1 ? sources : [];
+  const { port, source, upstreams, replicaHosts } = neighborsIn(body);
   const own = probedAt(url);
   const guessed = replicaHosts.flatMap((host) => addressOf(host, port, own) ?? []);
   return {
     own,
     source,
     sourceAt: source && addressOf(source.host, source.port, own),
-    upstreams: sources.map((each) => `${addressOf(each.host, each.port, own) ?? ''} ${each.id}`),
+    upstreams: upstreams.map((each) => `${addressOf(each.host, each.port, own) ?? ''} ${each.id}`),
     replicas: [...new Set(guessed)].filter((address) => address !== own).sort(),
   };
 };

@@ -246,19 +246,20 @@ const standbyOf = (
 
 const neighborsOf = ({ port, standby, senders }: Row): Neighbors => {
   const { receiver = null, hasSource = false } = standby ?? {};
+  const place = {
+    host: receiver?.host ?? standby?.host ?? '',
+    port: receiver?.port ?? Number(standby?.port ?? DEFAULT_PORT),
+  };
   return {
     port,
-    sources: hasSource
-      ? [
-          {
-            id: '',
-            host: receiver?.host ?? standby?.host ?? '',
-            port: receiver?.port ?? Number(standby?.port ?? DEFAULT_PORT),
-            isHeard: receiver?.status === 'streaming',
-            lastHeardMs: receiver?.silentMs == null ? null : Math.max(0, Math.round(receiver.silentMs)),
-          },
-        ]
-      : [],
+    source: hasSource
+      ? {
+          ...place,
+          isHeard: receiver?.status === 'streaming',
+          lastHeardMs: receiver?.silentMs == null ? null : Math.max(0, Math.round(receiver.silentMs)),
+        }
+      : null,
+    upstreams: hasSource ? [{ ...place, id: '' }] : [],
     replicaHosts: (senders ?? []).flatMap(({ host, isStandby }) => (isStandby ? (host ?? 'localhost') : [])),
   };
 };

@@ -95,17 +95,27 @@ const semiSyncOf = ({ settings, semiSync }: Readings) => {
 const neighborsOf = (
   { server, settings, replicas, lastHeardMs }: Readings,
   channels: readonly NamedRow[],
-): Neighbors => ({
-  port: Number(settings.port),
-  sources: channels.map((row) => ({
-    host: row.source_host ?? '',
-    port: Number(row.source_port),
-    id: (server.uuid === undefined ? row.source_server_id?.replace(/^0$/, '') : row.source_uuid) ?? '',
-    isHeard: row.replica_io_running === 'Yes' && lastHeardMs !== null,
-    lastHeardMs,
-  })),
-  replicaHosts: replicas.map((client) => client.replace(/:\d+$/, '')),
-});
+): Neighbors => {
+  const placeOf = (row: NamedRow) => ({ host: row.source_host ?? '', port: Number(row.source_port) });
+  // The sources of one replica may well belong to different clusters.
+  const [only] = channels.length === 1 ? channels : [];
+  return {
+    port: Number(settings.port),
+    source:
+      only === undefined
+        ? null
+        : {
+            ...placeOf(only),
+            isHeard: only.replica_io_running === 'Yes' && lastHeardMs !== null,
+            lastHeardMs,
+          },
+    upstreams: channels.map((row) => ({
+      ...placeOf(row),
+      id: (server.uuid === undefined ? row.source_server_id?.replace(/^0$/, '') : row.source_uuid) ?? '',
+    })),
+    replicaHosts: replicas.map((client) => client.replace(/:\d+$/, '')),
+  };
+};
 
 /**
  * Tells a server from all others. A copy of a data directory has the same UUID, MariaDB has none, and servers of two clusters

@@ -10,6 +10,7 @@ import { gunzipSync } from 'node:zlib';
 import { extract } from 'tar';
 
 import type { AlertsDto } from '#lib/alerting/api/schema.ts';
+import { limitRules } from '#lib/alerting/rules/builtin-rules.ts';
 import { eventually, send } from '#lib/engine/testdata/quorate.ts';
 import { readConfig } from '#lib/settings/config-manager.ts';
 import { startEngine } from '#lib/engine/boot.ts';
@@ -27,6 +28,16 @@ const client = createClient((line, body) => send(line, { body }));
 /** A release was asked, and has answered, by the names of its time. */
 const withCurrentNames = (json: string): string =>
   json.replaceAll('"needs":', '"quorumSize":').replaceAll(/"(\/api\/)?channels":/g, '"$1receivers":');
+
+/** Version 0.5.0 listed the built-in rules of limits in the first group. They now have the second to themselves. */
+const withCurrentGroups = (address: string, response: unknown): unknown => {
+  if (!address.startsWith('/api/rules?')) return response;
+  const [general, ...others] = (response as { groups: { rules: { name: string }[] }[] }).groups; // by contents.ts
+  const { rules = [], limits = [] } = Object.groupBy(general?.rules ?? [], ({ name }) =>
+    limitRules.rules.some((rule) => rule.name === name) ? 'limits' : 'rules',
+  );
+  return { groups: [{ ...general, rules }, { name: limitRules.name, rules: limits }, ...others] };
+};
 
 /** Makes a data folder of `data.tar.gz` or `backup.gz`. */
 const unpack = async (file: string, folder: string): Promise<void> => {
@@ -105,7 +116,10 @@ export const assertOpensWhole = async (t: TestContext, file: string, database?: 
   await assertStillFiring(stored, startedAt);
   for (const [address, response] of Object.entries(stored.responses))
     await t.test(address.split('?')[0], async () =>
-      assert.partialDeepStrictEqual(await client.json(`GET ${address}`), response),
+      assert.partialDeepStrictEqual(
+        await client.json(`GET ${address}`),
+        withCurrentGroups(address, response),
+      ),
     );
   assert.deepEqual(globSync('**/*damaged*', { cwd: folder }), []);
   if (stored.credentials === null) return;

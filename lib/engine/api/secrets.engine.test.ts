@@ -30,7 +30,7 @@ const ENCODED = [
 ].map(([user, password = '']) => btoa(`${user}:${secret(password)}`));
 
 /** There is no sample cluster, no message with a link, and nobody needs an account. */
-const UNAVAILABLE = /^\/(?:login|api\/(?:demo|responses|sessions|users|tokens|passkeys))\b/;
+const UNAVAILABLE = /^\/(?:login|api\/(?:demo|responses|sessions|users|tokens|orphaned-grants|passkeys))\b/;
 
 /** The part of a text that contains a secret, or null. */
 const leakIn = (text: string): string | null => {

@@ -17,7 +17,7 @@ const quorate = await startQuorate({
   config: `
 global: { scrape_interval: 1s, scrape_timeout: 1s }
 scrape_configs: [{ job_name: house, static_configs: [{ targets: ["${target.address}"] }] }]
-rule_overrides: [{ alert: CertificateExpiring, threshold: 7d }, { alert: ServiceFailing, threshold: 10 }]
+rule_overrides: [{ alert: CertificateExpiring, threshold: 7d }, { alert: ServiceFailing, threshold: 1000% }]
 notify:
   route: { receiver: team, group_by: ['...'], group_wait: 1s, group_interval: 1s }
   receivers: [{ name: team, webhook_configs: [{ url: "http://${hook.address}/" }] }]

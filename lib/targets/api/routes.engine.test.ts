@@ -286,7 +286,7 @@ test('the token of a push decides its job, and a wrong one reveals nothing about
     assert.equal((await push('batch-1', token)).status, 409, 'it belongs to another job');
   for (const headers of [{ origin: 'http://foreign.example' }, { 'sec-fetch-site': 'cross-site' }])
     assert.equal((await push('batch-1', 'batch-secret', {}, { headers })).status, 403);
-  assert.equal((await push('batch-1', null, {}, { headers: { host: 'foreign.example' } })).status, 403);
+  assert.equal((await push('batch-1', null, {}, { headers: { host: 'foreign.example' } })).status, 401);
   assert.equal(
     (await push('batch-1', 'batch-secret', {}, { headers: { host: 'quorate.internal' } })).status,
     204,

@@ -39,13 +39,16 @@ const silenceDto = ({ id, version, draft, isUnstored }: LiveSilence, at: Ms): Si
   ...(draft.reservation && { reservation: draft.reservation.isReleased ? 'released' : 'held' }),
 });
 
-/** Sorts like Alertmanager: active silences by their end, pending ones by their start, expired ones latest first. */
+/**
+ * Sorts like Alertmanager: active silences by their end, pending ones by their start, expired ones latest first. The start
+ * decides a tie, so that the order is the same after a restart.
+ */
 const inOrder = (at: Ms) => {
   const rank = (draft: SilenceDraft): number => SILENCE_STATES.indexOf(silenceState(draft, at));
   const urgency = (draft: SilenceDraft): Ms =>
     ({ active: draft.endsAt, pending: draft.startsAt, expired: -draft.endsAt })[silenceState(draft, at)];
   return ({ draft: a }: Version<SilenceDraft>, { draft: b }: Version<SilenceDraft>): number =>
-    rank(a) - rank(b) || urgency(a) - urgency(b);
+    rank(a) - rank(b) || urgency(a) - urgency(b) || a.startsAt - b.startsAt;
 };
 
 /** Returns the current silences, or those at a past time, in the order of Alertmanager. */

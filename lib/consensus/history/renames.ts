@@ -24,7 +24,10 @@ export const renamesOf = (
 ): Renames => {
   const planned = new Set(plan.members.map(({ node }) => node));
   const renames = new Map<NodeId, NodeId | null>();
-  for (const former of new Set(earlier?.members.flatMap(({ node, leader }) => [node, leader ?? node]))) {
+  const shown = earlier?.members.flatMap(({ node, leader }) => [node, leader ?? node]) ?? [];
+  // A seed may have learned its leader's name before the plan did, so the id is only in the statuses before that.
+  const aliases = seeds.size > 0 ? plan.members.flatMap(({ names }) => names) : [];
+  for (const former of new Set([...shown, ...aliases])) {
     if (planned.has(former)) continue;
     const name = [former, seeds.get(former) ?? former]
       .map((id) => nameIn(plan, id))

@@ -36,6 +36,8 @@ export interface ProductOptions {
   readonly config?: string;
   /** Puts that file beside the data folder instead of into it. */
   readonly isConfigApart?: boolean;
+  /** Text of an `alertmanager.yml`. */
+  readonly alertmanagerConfig?: string;
   /** An existing data folder. By default, a new one is created and removed at the end. */
   readonly dataDir?: string;
   /** What an earlier run has stored in the data folder. */
@@ -63,6 +65,11 @@ export const startProduct = async (options: ProductOptions = {}): Promise<Produc
   if (options.config !== undefined) {
     await writeFile(file, options.config);
     args.push('--config', file);
+  }
+  if (options.alertmanagerConfig !== undefined) {
+    const imported = path.join(dataDir, 'alertmanager.yml');
+    await writeFile(imported, options.alertmanagerConfig);
+    args.push('--alertmanager.config.file', imported);
   }
   if (options.history !== undefined) await writeHistory(dataDir, options.history);
   const child = spawn(options.installed?.node ?? process.execPath, args, {

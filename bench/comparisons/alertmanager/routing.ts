@@ -298,7 +298,7 @@ export interface Surroundings {
   readonly templateFile: string;
 }
 
-/** An `alertmanager.yml`, which is also Quorate's `notify` block. */
+/** The `alertmanager.yml` of both programs. */
 export const configOf = (tree: Branch, { start, url, templateFile }: Surroundings): object => ({
   global: { resolve_timeout: duration(RESOLVE_TIMEOUT_SLOTS * SLOT_MS) },
   templates: [templateFile],

@@ -123,6 +123,7 @@ const routeOf = (keys: RouteKeys, inherited: Inherited, known: Known, path: Path
     groupIntervalMs: keys.group_interval ?? inherited.groupIntervalMs,
     repeatIntervalMs: keys.repeat_interval ?? inherited.repeatIntervalMs,
     ...(escalateAfterMs === undefined ? {} : { escalateAfterMs }),
+    ...(inherited.source && { source: inherited.source }),
   };
   return {
     ...own,
@@ -265,6 +266,7 @@ export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading, isImporte
       groupWaitMs: GROUP_WAIT_MS,
       groupIntervalMs: GROUP_INTERVAL_MS,
       repeatIntervalMs: REPEAT_INTERVAL_MS,
+      ...(!isImported && { source: 'file' }),
     },
     known,
     root,

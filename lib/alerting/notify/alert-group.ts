@@ -1,15 +1,18 @@
 import type { Ms } from '#lib/model/time.ts';
 
+import { receiverTypeOf } from '../receivers/registry.ts';
 import { severityOf } from '../rules/severity-label.ts';
 import { escalatesAt, isWithheld } from './escalation.ts';
 import type { ResponseChecks } from './escalation.ts';
 import { severityRank } from './message-severity.ts';
 import { isReportedIn, knowsFiring, latestDelivery, rangAt, reportedIn } from './notification-log.ts';
 import type { Delivery, NotificationLogEntry } from './notification-log.ts';
+import { coverOf, isImplied, rankOf } from './reported.ts';
 import type { Resolution, Resolutions } from './resolutions.ts';
 import { isMutedAt } from './route.ts';
-import type { Route } from './route.ts';
+import type { Integration, Receiver, Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
+import { didHarm, firstWaitMs, isSparing, readyAt, RESTART_MS, settlesAt } from './waits.ts';
 
 /** The alerts that one integration of a receiver gets in the same messages. */
 export interface Group {
@@ -17,25 +20,32 @@ export interface Group {
   /** Whether another receiver was on call at the last flush. */
   isOffDuty: boolean;
   readonly route: Route;
+  /** Undefined: it was removed. */
+  readonly integration: Integration | undefined;
   readonly alerts: Map<string, RoutedAlert>;
   /**
    * The ids of its alerts that are routed elsewhere by now, as when one fires again in an incident. It has reported them as
    * firing, so it keeps them to report their end. They cause no other message.
    */
   readonly moved: Set<string>;
-  /** The ids of the alerts since the last flush that must be reported even if they end before the next. */
+  /** The ids of the alerts that ended before any message had them, and that the next one reports all the same. */
   readonly untold: Set<string>;
   /** The list that contains only this group, shared by the alerts that are in no other. */
   readonly alone: readonly Group[];
 }
 
 /** A group without alerts. */
-export const groupOf = (memory: NotificationLogEntry, route: Route): Group => {
+export const groupOf = (
+  memory: NotificationLogEntry,
+  route: Route,
+  receiver: Receiver | undefined,
+): Group => {
   const alone: Group[] = [];
   const group = {
     memory,
     isOffDuty: false,
     route,
+    integration: receiver?.integrations[memory.webhook],
     alerts: new Map(),
     moved: new Set<string>(),
     untold: new Set<string>(),
@@ -52,6 +62,8 @@ export interface Notification {
   readonly at: Ms;
   /** Firing alerts, and resolved ones if the integration has `sendResolved`. */
   readonly alerts: readonly RoutedAlert[];
+  /** The ids of the alerts that an earlier message reported as firing; absent: none. */
+  readonly heard?: ReadonlySet<string>;
   /** See `isLesserChange`. */
   readonly isLesser?: true;
 }
@@ -77,10 +89,6 @@ const isDeferred = (alert: RoutedAlert, { isMaintained, isOutOfHours }: AlertChe
 export const isUrgent = (alert: RoutedAlert, { isFromBuilder }: AlertChecks): boolean =>
   severityOf(alert.labels) === 'critical' && (alert.isBuiltin === true || isFromBuilder?.(alert) === true);
 
-/** How long after its first alert a group is due. */
-export const firstWaitMs = ({ groupWaitMs, escalateAfterMs = 0 }: Route): Ms =>
-  Math.max(groupWaitMs, escalateAfterMs);
-
 /**
  * Also due when the shift of its receiver starts, or if the remaining wait exceeds the route's intervals: the clock went
  * back, or the interval was shortened.
@@ -91,8 +99,13 @@ export const isDue = (
   now: Ms,
 ): boolean =>
   nextFlushAt <= now ||
-  nextFlushAt - now > Math.max(firstWaitMs(route), route.groupIntervalMs) ||
+  nextFlushAt - now >
+    Math.max(firstWaitMs(route), route.groupIntervalMs, isSparing(route) ? RESTART_MS : 0) ||
   (isOffDuty && isOnCall(route.receiver, now) !== false);
+
+/** Whether the last message has told a person of an alert that it didn't have. A program may act on each alert. */
+export const needsNoMessage = (group: Group, alert: RoutedAlert): boolean =>
+  isImplied(group, alert) && receiverTypeOf(group.integration?.kind ?? 'webhook').isForPrograms !== true;
 
 /**
  * The alerts of the message that is due for a group; null: none. As in Alertmanager's notification log, nothing is
@@ -115,11 +128,14 @@ export const owed = (
   const own = firing.filter(({ id }) => !group.moved.has(id));
   if (lastDelivery === null) return own.length > 0 ? message : null;
   const [wasFiring, wasResolved] = [new Set(lastDelivery.firing), new Set(lastDelivery.resolved)];
-  if (own.some(({ id }) => !wasFiring.has(id) || wasResolved.has(id))) return message;
+  const isNews = (alert: RoutedAlert): boolean => !wasFiring.has(alert.id) && !needsNoMessage(group, alert);
+  if (own.some((alert) => isNews(alert) || wasResolved.has(alert.id))) return message;
   if (sendResolved && resolved.some(({ id }) => !wasResolved.has(id) || wasFiring.has(id))) return message;
   const { receiver, repeatIntervalMs } = group.route;
   const isDueAgain = at - rangAt(lastDelivery) >= repeatIntervalMs && isOnCall(receiver, at) !== false;
-  return isDueAgain && own.some(({ id }) => acknowledgedUntil(id) <= at) ? message : null;
+  return isDueAgain && own.some(({ id }) => wasFiring.has(id) && acknowledgedUntil(id) <= at)
+    ? message
+    : null;
 };
 
 /** Whether a message only adds less severe alerts or resolutions to one that was accepted. A repeat is meant to ring. */
@@ -135,6 +151,27 @@ export const isLesserChange = (
   return firing.length > 0 && firing.every((alert) => known.has(alert.id) || severityRank(alert) < worst);
 };
 
+/** Leaves out the alerts that may yet be ordinary work, unless their incident is being reported anyway, and as badly. */
+const withoutUnsettled = (
+  route: Route,
+  alerts: readonly RoutedAlert[],
+  known: ReadonlySet<string>,
+  at: Ms,
+): readonly RoutedAlert[] => {
+  const fresh = alerts.filter(({ id, endsAt }) => endsAt === null && !known.has(id));
+  const unsettled = new Set(fresh.filter((alert) => settlesAt(route, alert) > at));
+  if (unsettled.size === 0) return alerts;
+  const worstOf = new Map(
+    fresh
+      .filter((alert) => alert.incident !== undefined && !unsettled.has(alert))
+      .map((alert) => [alert.incident, rankOf(alert)] as const)
+      .sort(([, a], [, b]) => a - b),
+  );
+  return alerts.filter(
+    (alert) => !unsettled.has(alert) || rankOf(alert) <= (worstOf.get(alert.incident) ?? -1),
+  );
+};
+
 /** The alerts of a group that the next message reports, as far as it is due. An end is only news to those who heard of the start, or should have. */
 export const audibleIn = (
   { route, alerts, memory, untold }: Group,
@@ -144,12 +181,17 @@ export const audibleIn = (
   if (isMutedAt(route, at)) return [];
   const known = new Set(latestDelivery(memory)?.firing);
   const reported = reportedIn([memory]);
-  const isWanted = (alert: RoutedAlert): boolean =>
-    alert.endsAt === null
-      ? !isDeferred(alert, checks, at) && (known.has(alert.id) || !isWithheld(route, alert, checks, at))
-      : reported.has(alert.id) ||
-        (untold.has(alert.id) && !isDeferred(alert, checks, at) && !isWithheld(route, alert, checks, at));
-  return [...alerts.values()].filter((alert) => isWanted(alert) && !checks.isMuted(alert, at));
+  const isWanted = (alert: RoutedAlert): boolean => {
+    const { id, endsAt } = alert;
+    if (endsAt !== null && reported.has(id)) return route.source !== undefined || !checks.isMuted(alert, at);
+    return (
+      (endsAt === null || untold.has(id)) &&
+      !isDeferred(alert, checks, at) &&
+      (known.has(id) || !isWithheld(route, alert, checks, at)) &&
+      !checks.isMuted(alert, at)
+    );
+  };
+  return withoutUnsettled(route, [...alerts.values()].filter(isWanted), reported, at);
 };
 
 /** What the log records of a message. Resolved alerts leave the group with it, also those that it doesn't contain. */
@@ -177,38 +219,41 @@ export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
   return escalations.reduce((first, each) => (each > at ? Math.min(first, each) : first), regular);
 };
 
-/** Notes a critical alert of ours that no message has reported, so that the next one does even if it has ended by then. */
+/** Notes a critical alert of ours that has ended before any message had it, if it outlasted its wait or did harm. */
 export const noteUntold = (group: Group, alert: RoutedAlert, checks: AlertChecks): void => {
-  const { id, startsAt } = alert;
-  if (!isUrgent(alert, checks) || startsAt < (latestDelivery(group.memory)?.at ?? 0)) return;
+  const { id, startsAt, endsAt } = alert;
+  if (endsAt === null || !isUrgent(alert, checks) || isReportedIn(group.memory, id)) return;
   const isHeld =
     checks.isMuted(alert, startsAt) ||
     isDeferred(alert, checks, startsAt) ||
     isMutedAt(group.route, startsAt);
-  if (!isHeld && !isReportedIn(group.memory, id)) group.untold.add(id);
+  const isNotable = endsAt >= readyAt(group.route, alert) || didHarm(alert);
+  if (isNotable && !isHeld && coverOf(group, alert).length === 0) group.untold.add(id);
 };
 
 /** Whether the integration still has to be notified that an alert fires. */
-export const owes = (
-  { memory, route, alerts, moved }: Group,
-  alertId: string,
-  checks: AlertChecks,
-  at: Ms,
-): boolean => {
+export const owes = (group: Group, alertId: string, checks: AlertChecks, at: Ms): boolean => {
+  const { memory, route, alerts, moved } = group;
   const alert = alerts.get(alertId);
   const isKnown = knowsFiring(latestDelivery(memory), alertId);
-  return alert !== undefined && !isKnown && !moved.has(alertId) && !isWithheld(route, alert, checks, at);
+  return (
+    alert !== undefined &&
+    !isKnown &&
+    !moved.has(alertId) &&
+    !needsNoMessage(group, alert) &&
+    !isWithheld(route, alert, checks, at)
+  );
 };
 
-/** What is known of a resolution before its group is due. An escalation that never took place needs no end. */
+/** What is known of a resolution before its group is due. What was never reported needs no end. */
 export const resolutionIn = (
-  { route, memory }: Group,
+  { route, memory, untold }: Group,
   alert: RoutedAlert,
   checks: AlertChecks,
   at: Ms,
 ): Resolution => {
   const { receiver, webhook, nextFlushAt } = memory;
-  return isWithheld(route, alert, checks, at) && !isReportedIn(memory, alert.id)
+  return (isWithheld(route, alert, checks, at) || !untold.has(alert.id)) && !isReportedIn(memory, alert.id)
     ? { receiver, webhook, reason: 'unheard', at }
     : { receiver, webhook, reason: 'waits', at: nextFlushAt };
 };

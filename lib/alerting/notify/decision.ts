@@ -3,6 +3,7 @@ import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { needsNoMessage } from './alert-group.ts';
 import type { AlertChecks, Group } from './alert-group.ts';
 import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
 import { matchesAll } from './matcher.ts';
@@ -11,6 +12,7 @@ import { isListed, knowsFiring, rangAt } from './notification-log.ts';
 import { isMutedAt } from './route.ts';
 import type { Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
+import { settlesAt } from './waits.ts';
 
 /** Why a receiver gets the next message about a firing alert when it does, or doesn't get one. */
 export type Reason =
@@ -38,14 +40,18 @@ export interface Decision {
   readonly nextAt: Ms | null;
 }
 
-const reasonOf = ({ memory, route }: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Reason => {
-  const { lastDelivery, inFlight } = memory;
+const isToldIn = (group: Group, alert: RoutedAlert): boolean =>
+  knowsFiring(group.memory.lastDelivery, alert.id) || needsNoMessage(group, alert);
+
+const reasonOf = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Reason => {
+  const { memory, route } = group;
+  const { inFlight } = memory;
   if (inFlight.some((message) => isListed(message.lastDelivery.firing, alert.id))) return 'sending';
   if (checks.isMuted(alert, at) || checks.isMaintained?.(alert, at) === true) return 'muted';
   if (checks.isOutOfHours?.(alert, at) === true) return 'hours';
   if (isMutedAt(route, at)) return 'interval';
   if (checks.isOnCall(route.receiver, at) === false) return 'off-duty';
-  const isSent = knowsFiring(lastDelivery, alert.id);
+  const isSent = isToldIn(group, alert);
   if (checks.acknowledgedUntil(alert.id) > at && (isSent || isConditional(route, checks, at)))
     return 'acknowledged';
   if (isSent) return 'repeats';
@@ -66,11 +72,11 @@ const escalationOf = (group: Group, alert: RoutedAlert, checks: AlertChecks): Ms
 export const decisionOf = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Decision => {
   const { memory, route } = group;
   const reason = reasonOf(group, alert, checks, at);
-  const sent = knowsFiring(memory.lastDelivery, alert.id) ? memory.lastDelivery : null;
+  const sent = isToldIn(group, alert) ? memory.lastDelivery : null;
   const dueAt = {
     repeats: flushAfter(group, (sent === null ? 0 : rangAt(sent)) + route.repeatIntervalMs),
     escalates: escalationOf(group, alert, checks),
-    waits: at,
+    waits: Math.max(at, settlesAt(route, alert)),
   };
   const nextAt =
     reason === 'repeats' || reason === 'escalates' || reason === 'waits'

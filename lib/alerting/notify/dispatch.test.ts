@@ -530,19 +530,28 @@ test('a built-in alert is sent at once if its node had a warning, and rises in a
   assert.deepEqual([dispatcher.isDue(90), dispatcher.isDue(91)], [false, true]);
 });
 
-test('a critical alert of ours that ends before its first message is reported as ended, once', () => {
+const lostData = (endsAt: number | null): RoutedAlert => ({
+  ...rated('lost', 'critical', 0, endsAt),
+  labels: { alertname: 'DataLost', severity: 'critical' },
+  isBuiltin: true,
+});
+
+test('of what ends before its first message, only harm is reported, once, and even without send_resolved', () => {
   for (const sendResolved of [true, false]) {
     const dispatcher = ofBuilder(sendResolved);
-    dispatcher.update(rated('c', 'critical', 0), 0);
-    dispatcher.update(rated('w', 'warning', 0), 0);
-    dispatcher.update(rated('c', 'critical', 0, 10), 10);
-    dispatcher.update(rated('w', 'warning', 0, 10), 10);
-    assert.deepEqual(states(deliver(dispatcher, 30)), [['c ended']]);
-    assert.deepEqual([deliver(dispatcher, 130), dispatcher.holds('c')], [[], false]);
+    for (const endsAt of [null, 10])
+      for (const each of [
+        rated('c', 'critical', 0, endsAt),
+        rated('w', 'warning', 0, endsAt),
+        lostData(endsAt),
+      ])
+        dispatcher.update(each, endsAt ?? 0);
+    assert.deepEqual(states(deliver(dispatcher, 30)), [['lost ended']]);
+    assert.deepEqual([deliver(dispatcher, 130), dispatcher.holds('lost')], [[], false]);
   }
   assert.deepEqual(
-    states(deliver(ofBuilder(true, {}, [], [rated('c', 'critical', 0, 10)]), 30)),
-    [['c ended']],
+    states(deliver(ofBuilder(true, {}, [], [rated('c', 'critical', 0, 10), lostData(10)]), 30)),
+    [['lost ended']],
     'after a restart',
   );
 });
@@ -556,8 +565,8 @@ test('a short critical alert stays untold if a silence, a maintenance or an esca
     { isOnCall: () => false },
   ]) {
     const dispatcher = ofBuilder(true, checks);
-    dispatcher.update(rated('c', 'critical', 0), 0);
-    dispatcher.update(rated('c', 'critical', 0, 10), 10);
+    dispatcher.update(lostData(null), 0);
+    dispatcher.update(lostData(10), 10);
     assert.deepEqual(deliver(dispatcher, 30), []);
   }
 });

@@ -3,11 +3,9 @@ import type { Ms } from '#lib/model/time.ts';
 import {
   audibleIn,
   deliveryOf,
-  firstWaitMs,
   groupOf,
   isDue,
   isLesserChange,
-  isUrgent,
   nextFlushOf,
   noteResolutions,
   noteUntold,
@@ -19,9 +17,10 @@ import type { AlertChecks, Group, Notification } from './alert-group.ts';
 import { decisionOf } from './decision.ts';
 import type { Decision } from './decision.ts';
 import { doubt, doubtNewIn, doubtInOthers } from './doubt.ts';
+import { createFlapping } from './flapping.ts';
 import { createFormerGroups } from './former-groups.ts';
 import { createGroupIds } from './group-ids.ts';
-import { hasten } from './hasten.ts';
+import { hasten, hastenEnd, hastenUnsettled, hastenUnsilenced } from './hasten.ts';
 import { incidentMessageOf } from './incident-message.ts';
 import type { IncidentMessage } from './incident-message.ts';
 import {
@@ -41,6 +40,7 @@ import type { NotificationLogEntry, Receipt } from './notification-log.ts';
 import { pagesFor, pagingOf } from './pages.ts';
 import type { Receiver, Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
+import { didHarm, firstWaitMs } from './waits.ts';
 
 /** The result of a flush: messages to send, and log entries to store and to delete. */
 export interface Flush {
@@ -116,6 +116,8 @@ const createMemberships = () => {
 export interface Dispatcher {
   /** Adds an alert that started to fire, joined an incident or resolved. A new group needs no log entry before its first flush. */
   update(alert: RoutedAlert, at: Ms): void;
+  /** Called when the last silence of a firing alert has ended. */
+  unsilenced(alertId: string, at: Ms): void;
   /** The log entries of the groups whose routes group by incident. */
   entriesByIncident(): NotificationLogEntry[];
   /**
@@ -167,6 +169,8 @@ export const createDispatcher = (
   const { groupsOf, hold, letGo, letGoMoved } = createMemberships();
   const groupIds = createGroupIds(routes, receivers, [...before.values()]);
 
+  const isFlapping = createFlapping();
+
   const keepMoved = (group: Group, alert: RoutedAlert): void => {
     hold(group, alert);
     group.moved.add(alert.id);
@@ -191,7 +195,7 @@ export const createDispatcher = (
         const known = before.get(id);
         // A group isn't stored before its first message, which such an alert may still be waiting for.
         const isBrief =
-          isStored && isUrgent(alert, checks) && (alert.endsAt ?? 0) < alert.startsAt + route.groupWaitMs;
+          isStored && didHarm(alert) && (alert.endsAt ?? 0) < alert.startsAt + route.groupWaitMs;
         if (known === undefined && alert.endsAt !== null && !isBrief) continue; // the integration was never notified that it fired
         before.delete(id);
         const isNew = known === undefined || known.keptUntil !== undefined;
@@ -200,14 +204,20 @@ export const createDispatcher = (
             ? newEntry(place, known, Math.max(now, alert.startsAt + firstWaitMs(route)), externalUrl)
             : known,
           route,
+          receivers.get(route.receiver),
         );
         groups.set(id, group);
       }
-      hasten(group, alert, checks, now);
       hold(group, alert);
-      if (alert.endsAt === null || isStored) noteUntold(group, alert, checks);
-      if (alert.endsAt !== null)
-        checks.resolutions?.note(alert.id, id, resolutionIn(group, alert, checks, now));
+      if (alert.endsAt === null) hasten(group, alert, checks, now);
+      else noteUntold(group, alert, checks);
+    }
+    if (alert.endsAt === null) return;
+    const holders = groupsOf.get(alert.id) ?? [];
+    const canWait = holders.some(({ memory }) => isReportedIn(memory, alert.id)) && isFlapping(alert);
+    for (const group of holders) {
+      if (!canWait && group.integration?.sendResolved === true) hastenEnd(group, alert, checks, now);
+      checks.resolutions?.note(alert.id, group.memory.id, resolutionIn(group, alert, checks, now));
     }
   };
 
@@ -221,8 +231,7 @@ export const createDispatcher = (
   };
 
   const flushGroup = (group: Group, now: Ms): Flush => {
-    const { receiver, webhook } = group.memory;
-    const integration = receivers.get(receiver)?.integrations[webhook];
+    const { integration } = group;
     const inGroup = [...group.alerts.values()];
     const audible = audibleIn(group, checks, now);
     const message =
@@ -239,13 +248,14 @@ export const createDispatcher = (
               group: group.memory,
               at: now,
               alerts: message,
+              heard: reportedIn([group.memory]),
               ...(isLesserChange(group, message, now) && { isLesser: true as const }),
             },
           ];
     noteResolutions(group, notifications[0], integration?.sendResolved === true, checks, now);
     const lastDelivery = deliveryOf(group, audible, now);
     group.untold.clear();
-    group.isOffDuty = checks.isOnCall(receiver, now) === false;
+    group.isOffDuty = checks.isOnCall(group.memory.receiver, now) === false;
     group.memory = {
       ...group.memory,
       ...(message === null && endsSilently(group.memory, audible) ? { lastDelivery } : {}),
@@ -255,6 +265,7 @@ export const createDispatcher = (
         ...notifications.map(({ key }) => ({ key, lastDelivery, ...(closes.length > 0 && { closes }) })),
       ],
     };
+    hastenUnsettled(group, checks, now);
     const isQuiet = group.memory.inFlight.length === 0;
     const heard = reportedIn([group.memory]);
     for (const { id, endsAt } of inGroup)
@@ -302,7 +313,7 @@ export const createDispatcher = (
   for (const alert of restored) update(alert, at, true);
   for (const alert of restored)
     for (const { entry, route } of formerGroups(alert, groupsOf.get(alert.id) ?? [])) {
-      const group = groups.get(entry.id) ?? groupOf(entry, route);
+      const group = groups.get(entry.id) ?? groupOf(entry, route, receivers.get(entry.receiver));
       before.delete(entry.id);
       groups.set(entry.id, group);
       keepMoved(group, alert);
@@ -313,6 +324,12 @@ export const createDispatcher = (
 
   return {
     update: (alert, now) => update(alert, now),
+    unsilenced: (alertId, now) => {
+      for (const group of groupsOf.get(alertId) ?? []) {
+        const alert = group.alerts.get(alertId);
+        if (alert !== undefined) hastenUnsilenced(group, alert, checks, now);
+      }
+    },
     entriesByIncident: () =>
       [...groups.values()].flatMap(({ route, memory }) => (route.byIncident === true ? memory : [])),
     flush: (now, isHeld) => {

@@ -1,78 +1,95 @@
-import { SEVERITIES } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { severityOf } from '../rules/severity-label.ts';
-import { firstWaitMs, isUrgent } from './alert-group.ts';
+import { isUrgent } from './alert-group.ts';
 import type { AlertChecks, Group } from './alert-group.ts';
 import { isConditional } from './escalation.ts';
-import { latestDelivery } from './notification-log.ts';
-import type { Delivery } from './notification-log.ts';
+import { isListed, isReportedIn, latestDelivery, withOmitted } from './notification-log.ts';
+import { isImplied, isKnownKind, isNewIn, isStraggler, isWorsening, rankOf } from './reported.ts';
+import type { Route } from './route.ts';
+import { clusterIdOf } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';
+import { GATHER_MS, isSparing, readyAt, settlesAt } from './waits.ts';
 
-const rankOf = ({ labels }: RoutedAlert): number => SEVERITIES.indexOf(severityOf(labels));
+/** Makes a group due before its next `group_interval`. */
 
-/** Whether a firing alert is the first with its `alertname` in the group, and none that fires there is more severe. */
-const isNewIn = (group: Group, alert: RoutedAlert): boolean =>
-  !group.alerts
-    .values()
-    .some(
-      (other) =>
-        other.labels.alertname === alert.labels.alertname ||
-        (other.endsAt === null && rankOf(other) > rankOf(alert)),
-    );
+/** The ends of single outages of an incident that goes on share a message. */
+const PARTIAL_END_MS: Ms = 60_000;
 
-const kindOf = ({ labels }: RoutedAlert): string => JSON.stringify([labels.alertname, labels.cluster]);
+/** Whether nothing was written for Alertmanager: neither the route, nor, in the configuration file, the rule. */
+const isPrompt = ({ source }: Route, alert: RoutedAlert, { isFromBuilder }: AlertChecks): boolean =>
+  source === 'ui' || (source === 'file' && (alert.isBuiltin === true || isFromBuilder?.(alert) === true));
 
-/** What gets worse: the node or cluster of built-in alerts, which have a name for each stage, or else the rule. */
-const subjectOf = ({ labels, isBuiltin }: RoutedAlert): string =>
-  JSON.stringify(isBuiltin === true ? [labels.node, labels.node ?? labels.cluster] : labels.alertname);
-
-/** What a message reported as firing. */
-interface Reported {
-  readonly criticalKinds: ReadonlySet<string>;
-  readonly lesserSubjects: ReadonlySet<string>;
-}
-
-/** Thousands of alerts may be compared with one message. */
-const reportedBy = new WeakMap<Delivery, Reported>();
-const reportedIn = ({ alerts }: Group, delivery: Delivery): Reported => {
-  const known = reportedBy.get(delivery);
-  if (known !== undefined) return known;
-  const { critical = [], lesser = [] } = Object.groupBy(
-    delivery.firing.flatMap((id) => alerts.get(id) ?? []),
-    ({ labels }) => (severityOf(labels) === 'critical' ? 'critical' : 'lesser'),
-  );
-  const reported = {
-    criticalKinds: new Set(critical.map(kindOf)),
-    lesserSubjects: new Set(lesser.map(subjectOf)),
-  };
-  reportedBy.set(delivery, reported);
-  return reported;
+const dueBy = (group: Group, dueAt: Ms): void => {
+  if (dueAt < group.memory.nextFlushAt) group.memory = { ...group.memory, nextFlushAt: dueAt };
 };
 
 /** When a firing alert must be sent; Infinity: with the next `group_interval`. */
 const dueAtOf = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): Ms => {
   const { route, memory } = group;
   const last = latestDelivery(memory);
-  const afterWait = alert.startsAt + firstWaitMs(route);
+  if (isListed(last?.firing, alert.id) || isImplied(group, alert)) return Infinity;
+  const afterWait = readyAt(route, alert);
   if (last !== null && isUrgent(alert, checks)) {
-    const { criticalKinds, lesserSubjects } = reportedIn(group, last);
     // Many subjects that get worse one after another share messages.
-    if (lesserSubjects.has(subjectOf(alert)))
-      return Math.max(last.at + route.groupWaitMs, alert.startsAt + (route.escalateAfterMs ?? 0));
-    // Further nodes of an incident share messages, but the outage of another cluster is news.
-    const isApart = route.byIncident !== true || alert.labels.node === undefined;
-    if (alert.isBuiltin !== true || (isApart && !criticalKinds.has(kindOf(alert)))) return afterWait;
+    if (isWorsening(group, alert))
+      return Math.max(
+        last.at + route.groupWaitMs,
+        alert.startsAt + Math.max(route.escalateAfterMs ?? 0, isSparing(route) ? GATHER_MS : 0),
+        settlesAt(route, alert),
+      );
+    if (alert.isBuiltin !== true || !(isStraggler(group, alert) || isKnownKind(group, alert)))
+      return afterWait;
   }
-  const isFirst = last === null && isConditional(route, checks, at);
+  const isFirst =
+    (last === null && isConditional(route, checks, at)) ||
+    ((last?.firing.length ?? 0) === 0 && isPrompt(route, alert, checks));
   return isFirst || (route.byIncident === true && isNewIn(group, alert)) ? afterWait : Infinity;
 };
 
 /**
- * Makes a group due earlier if an alert must not wait for the next `group_interval`: a rise in severity, a new outage, a
- * new kind of alert in an incident, or the first one of a receiver that wasn't on call or to which nothing escalated.
+ * For a firing alert that is news: a rise in severity, a new outage, a new kind of alert in an incident, or the first one
+ * that a receiver hears of.
  */
-export const hasten = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void => {
-  const dueAt = alert.endsAt === null ? Math.max(at, dueAtOf(group, alert, checks, at)) : Infinity;
-  if (dueAt < group.memory.nextFlushAt) group.memory = { ...group.memory, nextFlushAt: dueAt };
+export const hasten = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void =>
+  dueBy(group, Math.max(at, dueAtOf(group, alert, checks, at)));
+
+/** After a flush, for the alerts that it left out because they may yet be ordinary work. */
+export const hastenUnsettled = (group: Group, checks: AlertChecks, at: Ms): void => {
+  for (const alert of group.alerts.values())
+    if (alert.endsAt === null && settlesAt(group.route, alert) > at) hasten(group, alert, checks, at);
+};
+
+/** What an alert is a part of: its incident, the state of its cluster, or its rule. */
+const troubleOf = (alert: RoutedAlert): string | undefined =>
+  alert.incident ?? (alert.isBuiltin === true ? clusterIdOf(alert) : undefined) ?? alert.labels.alertname;
+
+/** For an alert that has ended, if that ends the worst of a trouble which the receiver was told of. */
+export const hastenEnd = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void => {
+  const { route, memory, alerts } = group;
+  const soon = at + Math.min(route.groupWaitMs, GATHER_MS);
+  if (memory.nextFlushAt <= soon || !isPrompt(route, alert, checks)) return;
+  const isAsBad = (other: RoutedAlert): boolean =>
+    troubleOf(other) === troubleOf(alert) && rankOf(other) >= rankOf(alert);
+  const wasTold = (other: RoutedAlert): boolean => other.endsAt !== null && isReportedIn(memory, other.id);
+  if (!wasTold(alert) && !alerts.values().some((other) => wasTold(other) && isAsBad(other))) return;
+  const goesOn = alerts
+    .values()
+    .some(
+      (other) =>
+        other.endsAt === null &&
+        isAsBad(other) &&
+        settlesAt(route, other) <= at &&
+        !checks.isMuted(other, at),
+    );
+  if (!goesOn) dueBy(group, soon);
+  else if (alert.isBuiltin === true && severityOf(alert.labels) === 'critical')
+    dueBy(group, at + PARTIAL_END_MS);
+};
+
+/** For an alert that still fires when its silence ends. It is sent even if it was before, unless somebody takes care of it. */
+export const hastenUnsilenced = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void => {
+  if (group.route.source === undefined || alert.endsAt !== null || group.moved.has(alert.id)) return;
+  if (checks.acknowledgedUntil(alert.id) <= at) group.memory = withOmitted(group.memory, alert.id);
+  dueBy(group, Math.max(at, readyAt(group.route, alert)));
 };

@@ -75,10 +75,10 @@ test('only what makes an incident worse, and its end, is a new message', () => {
   assert.equal(fire('Lag warning a'), 'update', 'less severe');
   assert.equal(fire('NoQuorum critical kv'), 'new', 'as severe, but of another kind');
   assert.equal(resolve('NoQuorum critical kv'), 'update');
-  assert.equal(resolve('Down critical a'), 'update');
+  assert.equal(resolve('Down critical a'), 'new', 'the worst is over');
   assert.equal(fire('Down critical a'), 'new', 'worse again');
-  for (const id of ['Down critical a', 'Lag warning a', 'Slow warning b'])
-    assert.equal(resolve(id), 'update');
+  assert.equal(resolve('Down critical a'), 'new');
+  for (const id of ['Lag warning a', 'Slow warning b']) assert.equal(resolve(id), 'update');
   assert.equal(resolve('Slow warning a'), 'ordinary');
 });
 

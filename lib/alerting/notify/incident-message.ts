@@ -1,9 +1,7 @@
-import { SEVERITIES } from '#lib/model/event.ts';
-
-import { severityOf } from '../rules/severity-label.ts';
 import type { ResponseChecks } from './escalation.ts';
 import { rangAt } from './notification-log.ts';
 import type { Delivery } from './notification-log.ts';
+import { rankOf } from './reported.ts';
 import type { Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 
@@ -19,11 +17,12 @@ interface Group {
   readonly memory: { readonly lastDelivery: Delivery | null };
 }
 
-const rankOf = ({ labels }: RoutedAlert): number => SEVERITIES.indexOf(severityOf(labels));
+const worstOf = (alerts: readonly RoutedAlert[]): number =>
+  alerts.reduce((max, alert) => Math.max(max, rankOf(alert)), -1);
 
 /** Whether an alert joins that is more severe than all known ones, or as severe as the worst but has another name. */
 const isWorse = (joined: readonly RoutedAlert[], known: readonly RoutedAlert[]): boolean => {
-  const worst = known.reduce((max, alert) => Math.max(max, rankOf(alert)), -1);
+  const worst = worstOf(known);
   const names = new Set(
     known.filter((alert) => rankOf(alert) === worst).map(({ labels }) => labels.alertname),
   );
@@ -53,6 +52,10 @@ export const incidentMessageOf = (
   const reported = new Set(last.firing).difference(new Set(last.resolved));
   const known = firing.filter(({ id }) => reported.has(id));
   const joined = firing.filter(({ id }) => !reported.has(id));
-  const mustRing = isWorse(joined, known) || joined.some((alert) => isHandedOver(route, alert, checks));
+  const ended = next.resolved.flatMap((id) => (reported.has(id) ? (alerts.get(id) ?? []) : []));
+  const mustRing =
+    isWorse(joined, known) ||
+    worstOf(ended) > worstOf(firing) ||
+    joined.some((alert) => isHandedOver(route, alert, checks));
   return { postId: mustRing ? null : last.post.id };
 };

@@ -200,6 +200,14 @@ export const withoutPages = (
     ? entry
     : { ...entry, pages: (entry.pages ?? []).filter(({ key }) => !closed.includes(key)) };
 
+/** A log entry by which the last message left out an alert that it did report, so that the alert is news again. */
+export const withOmitted = (entry: NotificationLogEntry, alertId: string): NotificationLogEntry => {
+  const { lastDelivery: last } = entry;
+  if (last === null || !last.firing.includes(alertId)) return entry;
+  const firing = last.firing.filter((id) => id !== alertId);
+  return { ...entry, lastDelivery: { ...last, firing, omitted: [...(last.omitted ?? []), alertId] } };
+};
+
 /** The log of a message that the integration accepted. */
 export const accepted = (delivery: Delivery, before: Delivery | null, receipt?: Receipt): Delivery => {
   if (receipt === undefined) return delivery;

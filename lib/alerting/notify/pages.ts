@@ -1,13 +1,13 @@
-import { OUTAGE_ALERTS } from '#lib/alerting/rules/finding-rules.ts';
-import { GROUPS_WITHOUT_LEADER, NO_LEADER, WRITES_FAILING } from '#lib/consensus/findings/alerts.ts';
 import { hashParts } from '#lib/model/alerts/fingerprint.ts';
-import { SEVERITIES } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { severityOf } from '../rules/severity-label.ts';
 import type { AlertChecks, Group } from './alert-group.ts';
 import { latestDelivery } from './notification-log.ts';
 import type { Page } from './notification-log.ts';
+import { isOutage, isSignOfOutage } from './outages.ts';
+import { isStraggler, rankOf } from './reported.ts';
+import { clusterIdOf } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';
 
 /**
@@ -16,22 +16,18 @@ import type { RoutedAlert } from './routed-alert.ts';
  * group's first page lasts until nothing fires.
  */
 
-const rankOf = ({ labels }: RoutedAlert): number => SEVERITIES.indexOf(severityOf(labels));
-
-/** These only say that a cluster doesn't work. They follow the alert that says why, or each other, within seconds. */
-const SIGNS: ReadonlySet<string> = new Set(
-  [WRITES_FAILING, NO_LEADER, GROUPS_WITHOUT_LEADER].map(({ name }) => name),
-);
-
 /** Alerts with the same trouble share a page: all warnings, one critical rule on many nodes, or an outage and its signs. */
-const troublesOf = ({ labels, isBuiltin }: RoutedAlert): readonly string[] => {
-  const { alertname = '', cluster, node } = labels;
+const troublesOf = (alert: RoutedAlert): readonly string[] => {
+  const { labels, isBuiltin } = alert;
+  const { alertname = '', node } = labels;
+  const cluster = isBuiltin === true ? clusterIdOf(alert) : labels.cluster;
   const severity = severityOf(labels);
   if (severity !== 'critical') return [severity];
-  const own = JSON.stringify(node === undefined ? [alertname, cluster] : [alertname]);
-  if (isBuiltin !== true || !OUTAGE_ALERTS.has(alertname)) return [own];
+  // A dead check is an outage of its own.
+  const own = JSON.stringify(node === undefined || isBuiltin === true ? [alertname, cluster] : [alertname]);
+  if (!isOutage(alert)) return [own];
   const outage = JSON.stringify([null, cluster]);
-  return SIGNS.has(alertname) ? [outage] : [own, outage];
+  return isSignOfOutage(alert) ? [outage] : [own, outage];
 };
 
 /** Rules that were written for Prometheus keep Alertmanager's one key for each group, unless the route groups by incident. */
@@ -73,6 +69,7 @@ export const pagesFor = (
     (alert) =>
       rankOf(alert) >= worst &&
       troublesOf(alert).some((trouble) => !knownTroubles.has(trouble)) &&
+      !(alert.isBuiltin === true && isStraggler(group, alert)) &&
       mayOpenPage(group, alert, checks),
   );
   if (worse.length === 0) return pages;

@@ -51,6 +51,8 @@ export interface Route {
   readonly muted?: readonly TimeInterval[];
   /** Messages are sent only within these intervals; absent: always. */
   readonly active?: readonly TimeInterval[];
+  /** Where it was written; absent: in an `alertmanager.yml`, whose routes keep Alertmanager's timing. */
+  readonly source?: 'file' | 'ui';
   readonly continue: boolean;
   readonly routes: readonly Route[];
 }

@@ -8,6 +8,8 @@ export interface RoutedAlert {
   readonly labels: Labels;
   readonly annotations: Labels;
   readonly startsAt: Ms;
+  /** When its condition began to hold; absent: at `startsAt`. */
+  readonly activeAt?: Ms;
   /** Null while the alert fires. */
   readonly endsAt: Ms | null;
   /** When it last changed between firing and resolved. */
@@ -22,6 +24,12 @@ export interface RoutedAlert {
   /** The ids of the receivers that it names; absent: the routes decide. */
   readonly addressees?: readonly string[];
 }
+
+/** The cluster that an alert is about. The label that is sent for a node's alert may be an external one. */
+export const clusterIdOf = ({
+  clusters,
+  labels,
+}: Pick<RoutedAlert, 'clusters' | 'labels'>): string | undefined => clusters?.[0] ?? labels.cluster;
 
 /** What routes select an alert by besides its labels. Its resolution takes the same way, so it counts as firing. */
 export const routingContext = ({ clusters, incident }: Omit<AlertContext, 'state'>): AlertContext => ({

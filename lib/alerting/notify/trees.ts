@@ -67,6 +67,9 @@ export const createTreeDispatchers = (
     update: (alert, now) => {
       for (const tree of all) tree.update(alert, now);
     },
+    unsilenced: (alertId, now) => {
+      for (const tree of all) tree.unsilenced(alertId, now);
+    },
     entriesByIncident: () => all.flatMap((tree) => tree.entriesByIncident()),
     flush: (now, isHeld) => {
       const parts: Flush[] = [];

@@ -13,6 +13,7 @@ const TEST_MS = 300_000;
 export const alertmanager = defineReceiverType({
   kind: 'alertmanager',
   name: 'Alertmanager',
+  isForPrograms: true,
   settings: z.object({ url: httpUrl }),
   fields: [
     {

@@ -17,6 +17,7 @@ const fitted = (body: Pick<WebhookPayload, 'alerts' | 'truncatedAlerts'>): objec
 export const incidentIo = defineReceiverType({
   kind: 'incidentio',
   name: 'incident.io',
+  isForPrograms: true,
   settings: z.object({
     url: httpUrl,
     alert_source_token: line.default(''),

@@ -162,6 +162,8 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
   readonly config: ConfigEntries<Key>;
   /** It is an on-call service, which keeps one page for each `dedupKey` and notifies only when that opens. */
   readonly isPager?: true;
+  /** It passes each alert on to a program, and has no text for people. */
+  readonly isForPrograms?: true;
   /** What the service documents for one address. Without them, only its status 429 slows messages down. */
   readonly rateLimits?: readonly RateLimit[];
   /**

@@ -13,6 +13,7 @@ const urlTemplate = httpUrl.refine(
 export const webhook = defineReceiverType({
   kind: 'webhook',
   name: 'Webhook',
+  isForPrograms: true,
   settings: z.object({ url: urlTemplate, payload: z.json().optional() }),
   fields: [
     {

@@ -2,6 +2,7 @@ import { linkTo } from '#lib/alerting/link.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
+import { OF_OUR_ACCESS } from '#lib/alerting/told-by-verdict.ts';
 import { clusterSummary, impactSentence } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
 import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
@@ -39,7 +40,6 @@ export interface EnrichOptions {
 }
 
 const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
-const OF_OUR_ACCESS = ['WriteCheckFailing', 'LoginRefused', 'ReadingsMissing'];
 const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
 
 /** The cause of the incident whose host, rack or zone a node has failed with. */

@@ -126,6 +126,7 @@ export const routedAlertOf = (alert: Alert, routing: Routing): RoutedAlert => ({
   labels: isExternal(alert) ? alert.labels : sentLabels(alert, routing.externalLabels),
   annotations: alert.annotations,
   startsAt: alert.firedAt ?? alert.activeAt,
+  activeAt: alert.activeAt,
   endsAt: alert.resolvedAt,
   changedAt: alert.learnedAt ?? alert.resolvedAt ?? alert.firedAt ?? alert.activeAt,
   generatorUrl:
@@ -323,6 +324,11 @@ export class Notifications {
     await this.#reload();
     this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
     this.#dispatcher = this.#build(null);
+  }
+
+  /** Called when the last silence of a firing alert has ended. */
+  unsilenced(alertId: string): void {
+    this.#dispatcher.unsilenced(alertId, this.#options.clock.wall());
   }
 
   /** The firing alert that inhibits an alert; null: none. */

@@ -94,6 +94,7 @@ const receiverRoute = (id: string, draft: ReceiverDraft): Route => ({
   groupIntervalMs: draft.groupIntervalMs,
   repeatIntervalMs: draft.repeatIntervalMs,
   ...((draft.escalateAfterMs ?? 0) === 0 ? {} : { escalateAfterMs: draft.escalateAfterMs }),
+  source: 'ui',
   continue: true,
   routes: [],
 });

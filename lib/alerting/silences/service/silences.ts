@@ -71,7 +71,7 @@ export interface SilencesOptions {
   readonly log: StateLog;
   readonly projection: () => Projection;
   readonly externalLabels: () => Labels;
-  readonly notifications: () => Pick<Notifications, 'inhibitedBy' | 'inhibitions'>;
+  readonly notifications: () => Pick<Notifications, 'inhibitedBy' | 'inhibitions' | 'unsilenced'>;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
 }
 
@@ -297,8 +297,13 @@ export class Silences {
     await this.#mark();
   }
 
-  /** The events for alerts whose suppression differs from that in the event log. */
-  #changes(at: Ms): EventDraft[] {
+  /** A maintenance with a reservation doesn't count: it ends when its nodes are back, a moment before their alerts do. */
+  #wasSilenced({ silencedBy = [] }: AlertStatus): boolean {
+    return silencedBy.some((id) => this.silence(id)?.reservation === undefined);
+  }
+
+  /** The alerts whose suppression differs from that in the event log. */
+  #changes(at: Ms): { readonly status: AlertStatus; readonly suppression: Suppression }[] {
     const members = Array.from(this.#options.projection().clusters.values(), (cluster) => cluster.members);
     if (
       !isSame(members, this.#memberships) ||
@@ -318,17 +323,21 @@ export class Silences {
         this.#marked.add(status);
         return [];
       }
-      return [suppressionEvent(status, suppression)];
+      return [{ status, suppression }];
     });
   }
 
   async #mark(): Promise<void> {
     if (this.#changes(this.#options.clock.wall()).length === 0) return;
     await this.#options.log
-      .apply((at, event) => ({
-        change: { events: this.#changes(at).map((draft) => event(draft)) },
-        result: undefined,
-      }))
+      .apply((at, event) => {
+        const changes = this.#changes(at);
+        for (const { status, suppression } of changes)
+          if (suppression.silencedBy.length === 0 && this.#wasSilenced(status))
+            this.#options.notifications().unsilenced(status.id);
+        const events = changes.map(({ status, suppression }) => event(suppressionEvent(status, suppression)));
+        return { change: { events }, result: undefined };
+      })
       .catch(reportFailureOf('marking suppressed alerts'));
   }
 

@@ -1,0 +1,45 @@
+import type { Ms } from '#lib/model/time.ts';
+
+import { severityOf } from '../rules/severity-label.ts';
+import { isDataLoss, isOutage } from './outages.ts';
+import type { Route } from './route.ts';
+import type { RoutedAlert } from './routed-alert.ts';
+
+/** Alerts fire within a second, for pages and the timeline. This decides how long one must last before a person is interrupted. */
+
+/** A deploy may take 15 s, and its end is noticed within two more. */
+const DEPLOY_MS: Ms = 18_000;
+/** Time for a member to restart and catch up. */
+export const RESTART_MS: Ms = 60_000;
+/** Clients may retry through a shorter outage. */
+const NOTABLE_OUTAGE_MS: Ms = 10_000;
+/** The default of the form, and the time in which the alerts of one fault begin or end. */
+export const GATHER_MS: Ms = 5000;
+
+/** Whether a route spares people what is brief or says nothing new. Whoever shortens the wait wants to hear of everything. */
+export const isSparing = ({ source, groupWaitMs }: Route): boolean =>
+  source !== undefined && groupWaitMs >= GATHER_MS;
+
+/** How long after its first alert a group is due. */
+export const firstWaitMs = ({ groupWaitMs, escalateAfterMs = 0 }: Route): Ms =>
+  Math.max(groupWaitMs, escalateAfterMs);
+
+/** From when an alert can't be ordinary work any more; 0: it never is. Before, it causes no message. */
+export const settlesAt = (
+  route: Route,
+  { labels, isBuiltin, startsAt, activeAt = startsAt }: RoutedAlert,
+): Ms => {
+  if (isBuiltin !== true || !isSparing(route)) return 0;
+  if (severityOf(labels) !== 'critical') return activeAt + RESTART_MS;
+  return labels.alertname === 'NodeDown' ? activeAt + DEPLOY_MS : 0;
+};
+
+/** When the wait of an alert is over. */
+export const readyAt = (route: Route, alert: RoutedAlert): Ms =>
+  Math.max(alert.startsAt + firstWaitMs(route), settlesAt(route, alert));
+
+/** Whether an alert that has ended did harm that people must hear of, even if it ended within its wait. */
+export const didHarm = (alert: RoutedAlert): boolean => {
+  const { startsAt, activeAt = startsAt, endsAt } = alert;
+  return isDataLoss(alert) || (isOutage(alert) && (endsAt ?? Infinity) - activeAt > NOTABLE_OUTAGE_MS);
+};

@@ -265,6 +265,7 @@ series:
   quorate_limit_expiry_timestamp_seconds: When a token or certificate that a member reports expires.
   quorate_limit_held: How much of a `resource` a `holder` has, whose name is `part`.
   quorate_limit_used_ratio: The used share of any limit, also of hosts and volumes. `rule` names its own warning, if it has one.
+  quorate_limit_settled_ratio: The share that warnings judge, while it is another. It leaves out a routine rise, and falls slowly while a warning fires.
   quorate_limit_time_left_seconds: The time until it is reached. It exists only while a forecast is confirmed.
   quorate_member_partly_unread: 1 for two minutes after an endpoint with alarms or values has stopped responding, and otherwise absent.
   quorate_member_heard_by: Peers that report that they hear it.

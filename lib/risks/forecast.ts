@@ -1,9 +1,10 @@
 import type { Resource } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { STEPS_MS } from './history.ts';
+import { FINEST_MS, STEPS_MS } from './history.ts';
 import type { Bucket, History } from './history.ts';
-import { averageOf, trendOf } from './trend.ts';
+import type { Course } from './routine.ts';
+import { averageOf, hasStopped, trendOf } from './trend.ts';
 import type { Trend } from './trend.ts';
 
 export interface Forecast {
@@ -29,16 +30,19 @@ const MAX_REACH = 20;
 /** A trend has ended if the level lags behind it by this share of what is free. */
 const MAX_LAG = 0.25;
 /** Below this share, no growth is confirmed. */
-const LASTING_SHARE = 0.6;
+export const LASTING_SHARE = 0.6;
 /**
  * Growth is confirmed when it has lasted that long and an eighth of the time left, or has taken half of the room and reached
  * that share.
  */
 const STORED = { lastingMs: 2 * HOUR_MS, burstShare: BURST_SHARE };
 const FOLLOWING_LOAD = { lastingMs: 24 * HOUR_MS, burstShare: NEAR_SHARE };
+/** Growth has stopped after this pause. One that pages must rest for longer, so that it doesn't page twice. */
+const [PAUSE_MS, PAGING_PAUSE_MS] = [45_000, 300_000];
+/** Growth that is older may rest for a night or a weekend. */
+const RESTLESS_MS: Ms = 16 * HOUR_MS;
 /** Slopes within this factor are the same growth. */
 const SAME_PACE = 1.25;
-const FINEST_MS = Math.min(...STEPS_MS);
 
 const levelAt = ({ level, slope, to }: Trend, at: Ms): number => level + slope * Math.max(0, at - to);
 
@@ -56,7 +60,7 @@ const joined = (trends: readonly Trend[]): Trend[] =>
   }, []);
 
 /** Each fall by at least `least` that comes after a rise by as much, or at the beginning. */
-const fallsIn = (buckets: readonly Bucket[], least: number): { peak: number; trough: number }[] => {
+export const fallsIn = (buckets: readonly Bucket[], least: number): { peak: number; trough: number }[] => {
   const falls: { peak: number; trough: number }[] = [];
   let [peak, fall]: [number, (typeof falls)[number] | null] = [-Infinity, null];
   for (const { low, high } of buckets) {
@@ -109,18 +113,29 @@ export const createForecaster = (history: History, { followsLoad }: Pick<Resourc
   };
 
   /** @returns null if it doesn't grow, or only as it has done before each time that it was reclaimed */
-  return ({ free, allowed }: Usage, now: Ms): Forecast | null => {
+  return ({ free, allowed }: Usage, now: Ms, course: Course | null, isPaging: boolean): Forecast | null => {
     const holds = (trend: Trend): boolean =>
       levelAt(trend, now) + free <= trend.spread + MAX_LAG * free &&
       free <= MAX_REACH * trend.slope * (trend.to - trend.from);
     const trends = STEPS_MS.flatMap((stepMs) => trendAt(stepMs, free, now) ?? []).filter(holds);
     const forecastOf = (trend: Trend): Forecast[] => {
-      const room = Math.max(0, Math.min(free, -levelAt(trend, now)));
-      const reclaimed = timesReclaimed(history, trend, allowed);
+      const isExplained = course !== null && course.kind !== 'unusual' && trend.from >= course.since;
+      if (isExplained && course.kind === 'usual') return [];
+      // What a scheduled job gives back says nothing about other growth, and growth that pages is past that doubt.
+      const reclaimed = isPaging || course?.kind === 'unusual' ? 0 : timesReclaimed(history, trend, allowed);
       if (reclaimed > 1) return [];
+      // Load levels off, so a line through it overshoots.
+      const line =
+        followsLoad === true ? Math.min(levelAt(trend, now), history.range().high) : levelAt(trend, now);
+      const room = Math.max(0, Math.min(free, -line));
       const [lastedMs, leftMs, share] = [trend.to - trend.from, room / trend.slope, 1 - room / allowed];
       const isLasting = share >= LASTING_SHARE && lastedMs >= lastingMs + leftMs / 8;
-      const isConfirmed = reclaimed === 0 && (isLasting || (share >= burstShare && lastedMs >= leftMs));
+      // The line goes on after a burst has ended, so it alone begins no page.
+      const isBurst = (isPaging ? share : 1 - free / allowed) >= burstShare && lastedMs >= leftMs;
+      const isConfirmed = reclaimed === 0 && !isExplained && (isLasting || isBurst);
+      const mayRest = lastedMs > RESTLESS_MS && leftMs > HOUR_MS;
+      if (isConfirmed && !mayRest && hasStopped(history, trend, isPaging ? PAGING_PAUSE_MS : PAUSE_MS, now))
+        return [];
       return [{ fullAt: now + leftMs, isConfirmed, since: trend.from }];
     };
     const forecasts = joined(trends).flatMap(forecastOf);

@@ -10,9 +10,11 @@ export interface Bucket {
 
 /** From the coarsest to the finest. */
 export const STEPS_MS: readonly Ms[] = [10_800_000, 900_000, 120_000, 15_000];
+export const FINEST_MS: Ms = Math.min(...STEPS_MS);
+export const COARSEST_MS: Ms = Math.max(...STEPS_MS);
 const BUCKETS = 64;
 /** Eight days, so that it has a weekly cycle. */
-export const HISTORY_MS: Ms = BUCKETS * Math.max(...STEPS_MS);
+export const HISTORY_MS: Ms = BUCKETS * COARSEST_MS;
 
 /** The recent levels of one limit at several resolutions, in 2 kB. */
 export class History {
@@ -48,6 +50,18 @@ export class History {
       const low = this.#levels[2 * (BUCKETS * tier + i)] ?? Number.NaN;
       const high = this.#levels[2 * (BUCKETS * tier + i) + 1] ?? Number.NaN;
       if (!Number.isNaN(low)) found.push({ at: (oldest + i + 1) * stepMs, low, high });
+    }
+    return found;
+  }
+
+  /** Each time at the finest resolution that reaches back to it, oldest first. */
+  merged(): (Bucket & { readonly stepMs: Ms })[] {
+    const found: ReturnType<History['merged']> = [];
+    for (const [tier, stepMs] of STEPS_MS.entries()) {
+      const finerFrom = ((this.#newest[tier + 1] ?? Infinity) - BUCKETS + 1) * (STEPS_MS[tier + 1] ?? 1);
+      const covered = found.at(-1)?.at ?? 0;
+      for (const { at, low, high } of this.buckets(stepMs))
+        if (at > covered && at - stepMs < finerFrom) found.push({ at, low, high, stepMs });
     }
     return found;
   }

@@ -12,7 +12,6 @@ import { NEAR_SHARE } from './forecast.ts';
 import { warningsOf } from './limit-alerts.ts';
 import type { Limit } from './limits.ts';
 import type { Risk } from './risk.ts';
-import { FULL_SHARE } from './tracked-limit.ts';
 
 /** A limit that is further away is no risk yet. */
 const HORIZON_MS: Ms = 30 * 86_400_000;
@@ -20,22 +19,22 @@ const HORIZON_MS: Ms = 30 * 86_400_000;
 export const idOf = ({ reading }: Limit): string => fingerprint(reading.labels);
 
 /** Whether a limit is a risk even without an alert. */
-export const isNear = ({ reading, usedShare, forecast }: Limit, now: Ms): boolean => {
+export const isNear = ({ reading, settledShare, forecast }: Limit, now: Ms): boolean => {
   const { unit, followsLoad } = RESOURCES[reading.labels.resource];
-  if (unit !== 'expiry' && usedShare >= NEAR_SHARE) return true;
+  if (unit !== 'expiry' && settledShare >= NEAR_SHARE) return true;
   if (forecast === null || forecast.fullAt - now > HORIZON_MS) return false;
   // Clients come every morning, and short-lived tokens are renewed.
-  return forecast.isConfirmed || (unit !== 'expiry' && (followsLoad !== true || usedShare >= 0.5));
+  return forecast.isConfirmed || (unit !== 'expiry' && (followsLoad !== true || settledShare >= 0.5));
 };
 
-const titleOf = ({ reading, usedShare, forecast }: Limit, subject: string, now: Ms): Text => {
+const titleOf = ({ reading, usedShare, isFull, forecast }: Limit, subject: string, now: Ms): Text => {
   const about = { subject, resource: resourceName(reading.labels) };
   const leftMs = (forecast?.fullAt ?? Infinity) - now;
   if (reading.source.has === 'expiry')
     return leftMs > 0
       ? message('limit.expires', { ...about, leftMs: roughSpan(leftMs) })
       : message('limit.expired', about);
-  if (usedShare >= FULL_SHARE) return message('limit.full', about);
+  if (isFull) return message('limit.full', about);
   const percent = usedPercent({ usedShare });
   if (forecast === null || leftMs <= 0 || leftMs > HORIZON_MS)
     return message('limit.near', { ...about, percent });

@@ -86,6 +86,30 @@ test('after a restart, the forecast and the nightly peaks are known at once', ()
   assert.equal(Math.round(Number(timesLeft(filling)[0]?.value) / 3600), 10);
 });
 
+test('after a restart, a routine is read back from the samples', () => {
+  const backup = (minute: number) =>
+    fileSystem(DATA, 0.46 + (minute % 1440 <= 45 ? (0.47 * (minute % 1440)) / 45 : 0));
+  const world = watched(DB);
+  world.run(2 * 1440 + 30, backup, 120_000);
+  world.restart();
+  for (let turn = 0; turn < 60; turn += 1) {
+    world.run(0.25, backup);
+    assert.deepEqual([timesLeft(world), world.texts()], [[], []]);
+  }
+  assert.deepEqual(
+    seriesOf(world.limits(), world.now()).map(
+      ({ labels, value }) => `${labels.__name__} ${value.toFixed(2)}`,
+    ),
+    ['quorate_limit_used_ratio 0.93', 'quorate_limit_settled_ratio 0.46'],
+  );
+});
+
+test('a large disk with hours left hasn’t run out', () => {
+  const world = watched(DB);
+  world.run(600, (minute) => own('disk', 460e9 + 2e9 * (600 - minute), 100e12), 60_000);
+  assert.match(world.texts()[0] ?? '', /^db-1 runs out of disk space in about 4 h/);
+});
+
 test('images, the system’s own mounts, and read-only file systems are no limits', () => {
   const world = watched(DB);
   const at = (mountpoint: string, fstype: string, device = fstype) =>

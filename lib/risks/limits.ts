@@ -15,10 +15,12 @@ import { systemOf } from '#lib/systems/registry.ts';
 
 import { withoutExcess } from './excess.ts';
 import type { Excess } from './excess.ts';
-import { NEAR_SHARE } from './forecast.ts';
+import { BURST_SHARE, NEAR_SHARE } from './forecast.ts';
+import { HISTORY_MS } from './history.ts';
 import type { History } from './history.ts';
 import { alertsByLimit, labelsOfAlert, limitLookup } from './limit-alerts.ts';
 import type { Ruled } from './limit-alerts.ts';
+import { Past, PAST_MS } from './past.ts';
 import { createPlacement } from './placement.ts';
 import type { NodesOf } from './placement.ts';
 import { loadHistories, readLimits, vectorAt } from './readings.ts';
@@ -117,24 +119,47 @@ export const createLimits = (samples: Samples) => {
     return [...learning, ...unread.filter(isHidden)];
   }
 
+  /** Backups of many disks start at the same time. Only those that may alert at once don't wait for their turn. */
+  function* learnRoutines(due: readonly TrackedLimit[], now: Ms): Task<void> {
+    const urgent = due.filter(
+      ({ reading: { free, allowed } }, i) => i < LOADS || free <= (1 - BURST_SHARE) * (allowed ?? Infinity),
+    );
+    for (let first = 0; first < urgent.length; first += LOADS) {
+      const batch = urgent
+        .slice(first, first + LOADS)
+        .map((limit) => ({ limit, reading: limit.reading, history: new Past(now) }));
+      yield* loadHistories(samples, batch, now - PAST_MS, now);
+      for (const { limit, history } of batch) {
+        limit.learn(history, now);
+        yield;
+      }
+    }
+  }
+
   function* track(readings: readonly LimitReading[], alerted: Alerts, now: Ms): Task<TrackedLimit[]> {
     for (const [key, { seenAt }] of tracked) if (now - seenAt > KEPT_MS || now < seenAt) tracked.delete(key);
     for (const key of known.keys()) if (!tracked.has(key) && !alerted.has(key)) known.delete(key);
     const limits = readings.map((reading) => {
       const limit = tracked.get(reading.key) ?? new TrackedLimit(reading, now);
+      limit.reading = reading;
       tracked.set(reading.key, limit);
       return limit;
     });
     const loading = limits
       .filter(({ isLoaded }) => !isLoaded)
       .filter(({ reading: { free, allowed } }, i) => i < LOADS || free < URGENT_SHARE * (allowed ?? 0));
-    yield* loadHistories(samples, loading, now);
+    yield* loadHistories(samples, loading, now - HISTORY_MS, now);
     for (const limit of loading) limit.noteLoaded();
+    yield* learnRoutines(
+      limits.filter((limit) => limit.needsPast(now)),
+      now,
+    );
     for (const [i, reading] of readings.entries()) {
-      const isPaging = alerted
-        .get(reading.key)
-        ?.some(({ rule, state }) => rule === LIMIT_PAGE && state !== 'pending');
-      limits[i]?.update(reading, now, isPaging);
+      const firing = (alerted.get(reading.key) ?? []).filter(({ state }) => state !== 'pending');
+      limits[i]?.update(reading, now, {
+        isPaging: firing.some(({ rule }) => rule === LIMIT_PAGE),
+        isWarning: firing.some(({ rule }) => !OF_FORECASTS.includes(rule)),
+      });
       if (i % 64 === 0) yield;
     }
     return limits;
@@ -208,13 +233,16 @@ export const createLimits = (samples: Samples) => {
 
 /** The series that rules read. Only a confirmed forecast has a time left. */
 export const seriesOf = (limits: readonly Limit[], now: Ms): { labels: Labels; value: number }[] =>
-  limits.flatMap(({ reading, rule, usedShare, forecast }) => {
+  limits.flatMap(({ reading, rule, usedShare, settledShare, forecast }) => {
     const sample = (name: string, value: number) => ({
       labels: { __name__: name, ...reading.labels, ...(rule !== null && { rule }) },
       value,
     });
     return [
       ...(reading.source.has === 'expiry' ? [] : [sample(LIMIT_METRICS.usedShare, usedShare)]),
+      ...(reading.source.has === 'expiry' || settledShare === usedShare
+        ? []
+        : [sample(LIMIT_METRICS.settledShare, settledShare)]),
       ...(forecast?.isConfirmed === true
         ? [sample(LIMIT_METRICS.timeLeft, Math.max(0, Math.round((forecast.fullAt - now) / 1000)))]
         : []),

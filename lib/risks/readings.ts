@@ -7,7 +7,6 @@ import type { Expr } from '#lib/query/promql/ast.ts';
 import { instantQuery, parsePromql } from '#lib/query/promql/promql.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 
-import { HISTORY_MS } from './history.ts';
 import type { History } from './history.ts';
 import { SOURCES } from './sources.ts';
 import type { LimitLabels, LimitSource } from './sources.ts';
@@ -89,18 +88,19 @@ export function* readLimits(samples: Samples, at: Ms): Task<LimitReading[]> {
   return [...found.values()];
 }
 
-/** Adds the stored samples of some limits to their histories. */
+/** Adds the stored samples of some limits in `[from, to]` to their histories. */
 export function* loadHistories(
   samples: Samples,
-  limits: readonly { readonly reading: LimitReading; readonly history: History }[],
-  at: Ms,
+  limits: readonly { readonly reading: LimitReading; readonly history: Pick<History, 'add'> }[],
+  from: Ms,
+  to: Ms,
 ): Task<void> {
   for (const [source, own] of Map.groupBy(limits, ({ reading }) => reading.source)) {
     const byKey = new Map<string | undefined, (typeof own)[number]>(
       own.map((each) => [each.reading.key, each]),
     );
     const isWanted = (labels: Labels): boolean => byKey.has(identityOf(source, labels)?.key);
-    for (const series of samples.named(source.metric, isWanted, at - HISTORY_MS, at)) {
+    for (const series of samples.named(source.metric, isWanted, from, to)) {
       const limit = series === null ? undefined : byKey.get(identityOf(source, series.labels)?.key);
       if (series !== null && limit !== undefined)
         for (const sample of series.samples)

@@ -1,6 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Bucket } from './history.ts';
+import { FINEST_MS } from './history.ts';
+import type { Bucket, History } from './history.ts';
 
 /** A straight line through the highs of the latest buckets. */
 export interface Trend {
@@ -137,4 +138,33 @@ export const averageOf = (buckets: readonly Bucket[]): Trend | null => {
     slopeError: 0,
     spread: 0,
   };
+};
+
+/**
+ * Whether a growth has paused for much longer than it ever did. A line still fits for a while after its end, above all at a
+ * coarse resolution.
+ * @param leastMs a shorter pause doesn't count
+ */
+export const hasStopped = (
+  history: History,
+  { from, slope, spread }: Trend,
+  leastMs: Ms,
+  now: Ms,
+): boolean => {
+  // The spread also grows when the line no longer fits. Only noise takes the level down.
+  let [highest, noise] = [-Infinity, 0];
+  for (const { low, high } of history.buckets(FINEST_MS)) {
+    noise = Math.max(noise, highest - low);
+    highest = Math.max(highest, high);
+  }
+  const advance = Math.max(slope * FINEST_MS, Math.min(spread, noise) / 2);
+  const [first, ...later] = history.merged().filter(({ at }) => at >= from);
+  if (first === undefined) return false;
+  let [last, longestMs] = [first, advance / slope];
+  for (const bucket of later) {
+    if (bucket.high < last.high + advance) continue;
+    longestMs = Math.max(longestMs, bucket.at - bucket.stepMs - last.at);
+    last = bucket;
+  }
+  return now - last.at > Math.max(leastMs, 3 * longestMs);
 };

@@ -1,5 +1,5 @@
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
-import { LIMIT_METRICS } from '#lib/model/risks/limit.ts';
+import { judgedShare, LIMIT_METRICS } from '#lib/model/risks/limit.ts';
 import type { ResourceId } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -16,9 +16,10 @@ type Declared = { readonly name: string; readonly limit: ResourceId; readonly fo
  */
 export const limitRule = ({ name, limit, forMs, ...near }: Declared): BuiltinRule => {
   // Its alerts have had only the labels of their member since before limits had a common record.
-  const of = (aggregate: string, metric: string): string =>
-    `${aggregate} without (resource, part, rule) (${metric}{rule="${name}"})`;
-  const used = of('max', LIMIT_METRICS.usedShare);
+  const of = (aggregate: string, series: string): string =>
+    `${aggregate} without (resource, part, rule) (${series})`;
+  const used = of('max', judgedShare(name));
+  const left = of('min', `${LIMIT_METRICS.timeLeft}{rule="${name}"}`);
   const [measure, comparison] =
     'usedShare' in near ? [used, `> ${near.usedShare}`] : [`1 - ${used}`, `< ${near.freeShare}`];
   const seriesOf = (node: string): string =>
@@ -28,7 +29,7 @@ export const limitRule = ({ name, limit, forMs, ...near }: Declared): BuiltinRul
     {
       name,
       limit,
-      expr: `${measure} ${comparison} or ${measure} and ${of('min', LIMIT_METRICS.timeLeft)} < 86400`,
+      expr: `${measure} ${comparison} or ${measure} and ${left} < 86400`,
       forMs,
       severity: 'warning',
       summary: '{{ or $labels.node $labels.instance }} is close to a limit.',

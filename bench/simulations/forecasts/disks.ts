@@ -2,16 +2,16 @@ import type { Ms } from '#lib/model/time.ts';
 
 /** Simulated disks. Each returns its used share at a time since the start. */
 export type Disk = (at: Ms) => number;
-type Random = () => number;
+export type Random = () => number;
 
 export const MINUTE: Ms = 60_000;
 export const HOUR: Ms = 60 * MINUTE;
 export const DAY: Ms = 24 * HOUR;
 
-const between = (random: Random, low: number, high: number): number => low + random() * (high - low);
-const normal = (random: Random): number =>
+export const between = (random: Random, low: number, high: number): number => low + random() * (high - low);
+export const normal = (random: Random): number =>
   Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
-const ramp = (at: Ms, lengthMs: Ms): number => Math.min(1, Math.max(0, at / lengthMs));
+export const ramp = (at: Ms, lengthMs: Ms): number => Math.min(1, Math.max(0, at / lengthMs));
 
 /** A shape from 0 to 1 that repeats, each time up to a tenth higher or lower. */
 const repeated = (random: Random, periodMs: Ms, shape: (at: Ms) => number): Disk => {

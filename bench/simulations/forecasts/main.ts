@@ -2,7 +2,8 @@ import { parseArgs } from 'node:util';
 
 import { Random } from '#bench/harness/random.ts';
 
-import { DAY, fillingDisk, HABIT_NAMES, healthyDisk, HOUR } from './disks.ts';
+import { between, DAY, fillingDisk, HABIT_NAMES, healthyDisk, HOUR, MINUTE } from './disks.ts';
+import { BACKUP_AT, BACKUP_MS, ROUTINES, withRunaway } from './routines.ts';
 import { alarmsOver, errorAtTenth } from './trials.ts';
 import { mixin, quorate } from './watchers.ts';
 
@@ -62,3 +63,40 @@ const filling = [0.001, 0.005, 0.01].map((noise) => {
   };
 });
 console.table(filling);
+
+console.log(`Alarms of ${disks} limits with a routine in three weeks, as Quorate / mixin`);
+console.table(
+  Object.entries(ROUTINES).map(([routine, make]) => {
+    const resource = routine.startsWith('connections') ? 'connections' : 'disk';
+    const runs = times(disks, () => alarmsOver(make(random), 21 * DAY, [quorate(resource), mixin()]));
+    const both = (kind: 'warnings' | 'pages', from = 0): string =>
+      [0, 1]
+        .map((i) => runs.flatMap((run) => run[i]?.[kind] ?? []).filter((at) => at >= from).length)
+        .join(' / ');
+    return {
+      routine,
+      alarms: both('warnings'),
+      pages: both('pages'),
+      'alarms in week 3': both('warnings', 14 * DAY),
+    };
+  }),
+);
+
+console.log(`${2 * disks} runaway writers for each start, on a disk with a nightly backup to 89.8%`);
+const STARTS = { before: [-6 * HOUR, 0], during: [0, BACKUP_MS], after: [BACKUP_MS, 6 * HOUR] } as const;
+console.table(
+  Object.entries(STARTS).map(([start, [earliest, latest]]) => {
+    const leads = times(2 * disks, () => {
+      const beginsAt = 4 * DAY + BACKUP_AT + between(random, earliest, latest);
+      const { disk, fullAt } = withRunaway(beginsAt, 20 * MINUTE * 72 ** random());
+      const pages = alarmsOver(disk, fullAt, [quorate()])[0]?.pages ?? [];
+      return (fullAt - (pages.find((at) => at > beginsAt) ?? fullAt)) / MINUTE;
+    });
+    return {
+      start,
+      missed: leads.filter((lead) => lead <= 0).length,
+      'least lead, min': Math.min(...leads).toFixed(1),
+      'median lead, min': median(leads).toFixed(1),
+    };
+  }),
+);

@@ -1,7 +1,9 @@
 import { LIMIT_RULES } from '#lib/alerting/rules/limit-rules.ts';
 import { thresholdOf } from '#lib/alerting/rules/overrides/threshold.ts';
 import { LIMIT_METRICS } from '#lib/model/risks/limit.ts';
+import type { ResourceId } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { Past } from '#lib/risks/past.ts';
 import { SOURCES } from '#lib/risks/sources.ts';
 import { TrackedLimit } from '#lib/risks/tracked-limit.ts';
 
@@ -28,18 +30,18 @@ const createAlert = (forMs: Ms, keepMs: Ms = 0): ((at: Ms, holds: boolean) => bo
 };
 
 /** Quorate's forecast, with the thresholds and durations of its built-in rules. */
-export const quorate = (): Watcher => {
+export const quorate = (resource: ResourceId = 'disk', size = SIZE): Watcher => {
   const source = SOURCES.find(({ of }) => of === 'host');
   if (source === undefined) throw new Error('no source reads hosts');
   const readingOf = (usedShare: number) =>
     ({
       key: '',
       source,
-      labels: { resource: 'disk' },
+      labels: { resource },
       series: {},
-      allowed: SIZE,
+      allowed: size,
       isReadOnly: false,
-      free: (1 - usedShare) * SIZE,
+      free: (1 - usedShare) * size,
     }) as const;
   const limit = new TrackedLimit(readingOf(0), EPOCH);
   const rules = LIMIT_RULES.map(({ expr, forMs = 0, keepFiringForMs, severity }) => ({
@@ -48,15 +50,27 @@ export const quorate = (): Watcher => {
     threshold: thresholdOf(expr)?.value ?? Number.NaN,
     alert: createAlert(forMs, keepFiringForMs),
   }));
-  let isPaging = false;
+  limit.noteLoaded();
+  /** In place of the sample store. */
+  const stored: (readonly [at: Ms, level: number])[] = [];
+  let [isPaging, isWarning] = [false, false];
   return (at, usedShare) => {
-    limit.update(readingOf(usedShare), EPOCH + at, isPaging);
-    const { forecast } = limit.outlook;
+    const [reading, now] = [readingOf(usedShare), EPOCH + at];
+    stored.push([now, -reading.free]);
+    limit.reading = reading;
+    if (limit.needsPast(now)) {
+      const past = new Past(now);
+      for (const [when, level] of stored) past.add(when, level);
+      limit.learn(past, now);
+    }
+    limit.update(reading, now, { isPaging, isWarning });
+    const { forecast, settledShare } = limit.outlook;
     const leftSeconds = forecast?.isConfirmed === true ? (forecast.fullAt - EPOCH - at) / 1000 : Infinity;
     const firing = rules.filter(({ alert, isOfShare, threshold }) =>
-      alert(at, isOfShare ? usedShare > threshold : leftSeconds < threshold),
+      alert(at, isOfShare ? settledShare > threshold : leftSeconds < threshold),
     );
     isPaging = firing.some(({ severity }) => severity === 'critical');
+    isWarning = firing.some(({ isOfShare }) => isOfShare);
     return {
       isFiring: firing.length > 0,
       isPaging,

@@ -1,14 +1,18 @@
-import { LIMIT_METRICS, LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
+import { judgedShare, LIMIT_METRICS, LIMIT_PAGE, LIMIT_WARNINGS, RESOURCES } from '#lib/model/risks/limit.ts';
 import { tested } from '#lib/systems/tested-rule.ts';
 
 import type { InhibitRule } from '../notify/inhibit.ts';
 
 const [NEAR, APPROACHING] = LIMIT_WARNINGS;
-const { usedShare, timeLeft } = LIMIT_METRICS;
+const { usedShare, settledShare, timeLeft } = LIMIT_METRICS;
 const SUBJECT = '{{ or $labels.node $labels.instance $labels.cluster $labels.namespace }}';
 const labels = { cluster: 'main', node: 'main-1', resource: 'disk' };
 const seriesOf = (metric: string, node: string, more = ''): string =>
   `${metric}{cluster="main", node="${node}", resource="disk"${more}}`;
+
+const SPARING_CLIENTS = Object.entries(RESOURCES).flatMap(([id, { sparesClients }]) =>
+  sparesClients ? id : [],
+);
 
 const WARNING = {
   forMs: 120_000,
@@ -23,7 +27,7 @@ export const LIMIT_RULES = [
     {
       ...WARNING,
       name: NEAR,
-      expr: `${usedShare}{rule=""} > 0.9`,
+      expr: `(${judgedShare('')}) > 0.9`,
       summary: `${SUBJECT} has nearly reached a limit.`,
     },
     {
@@ -31,6 +35,8 @@ export const LIMIT_RULES = [
         [seriesOf(usedShare, 'main-1')]: '0.95x20',
         [seriesOf(usedShare, 'main-2')]: '0.85x20',
         [seriesOf(usedShare, 'main-3', ', rule="Own"')]: '0.95x20',
+        [seriesOf(usedShare, 'main-4')]: '0.95x20',
+        [seriesOf(settledShare, 'main-4')]: '0.5x20',
       },
       quietAt: '1m',
       firesAt: '3m',
@@ -59,7 +65,7 @@ export const LIMIT_RULES = [
     {
       ...WARNING,
       name: LIMIT_PAGE,
-      expr: `min without (rule) (${timeLeft}) < 3600`,
+      expr: `min without (rule) (${timeLeft}{resource!~"${SPARING_CLIENTS.join('|')}"}) < 3600`,
       forMs: 15_000,
       // It outlasts the warnings that it inhibits, which would otherwise be sent after the repair.
       keepFiringForMs: 60_000,
@@ -70,6 +76,7 @@ export const LIMIT_RULES = [
       series: {
         [seriesOf(timeLeft, 'main-1', ', rule="Own"')]: '3000x20',
         [seriesOf(timeLeft, 'main-2')]: '4000x20',
+        [`${timeLeft}{cluster="main", resource="token"}`]: '3000x20',
       },
       firesAt: '1m',
       labels,

@@ -8,6 +8,8 @@ export interface Resource {
   readonly followsLoad?: true;
   /** A member that runs out of it crashes, or fails its work. */
   readonly breaksMember?: true;
+  /** Clients notice nothing when it runs out, so it never pages. */
+  readonly sparesClients?: true;
   /** The cluster has it once, whichever member reports it. */
   readonly isOfCluster?: true;
 }
@@ -27,15 +29,15 @@ const RESOURCE_TABLE = {
   'tracked-connections': { unit: 'count', followsLoad: true },
   shards: { unit: 'count', isOfCluster: true },
   /** The time that the log of a MongoDB primary covers. The member that lags most uses it. */
-  oplog: { unit: 'seconds', followsLoad: true, isOfCluster: true },
+  oplog: { unit: 'seconds', followsLoad: true, isOfCluster: true, sparesClients: true },
   'prepared-statements': { unit: 'count', followsLoad: true },
   /** Those of PostgreSQL, until they would wrap around. */
   'transaction-ids': { unit: 'count', isOfCluster: true },
   certificate: { unit: 'expiry' },
   /** The one that Quorate shows. */
-  'client-certificate': { unit: 'expiry' },
+  'client-certificate': { unit: 'expiry', sparesClients: true },
   /** The one with which Quorate logs in. */
-  token: { unit: 'expiry', isOfCluster: true },
+  token: { unit: 'expiry', isOfCluster: true, sparesClients: true },
 } as const satisfies Record<string, Resource>;
 export type ResourceId = keyof typeof RESOURCE_TABLE;
 export const RESOURCES: Readonly<Record<ResourceId, Resource>> = RESOURCE_TABLE;
@@ -76,8 +78,14 @@ export const LIMIT_METRICS = {
   expiry: 'quorate_limit_expiry_timestamp_seconds',
   held: 'quorate_limit_held',
   usedShare: 'quorate_limit_used_ratio',
+  /** Only where warnings judge another share than the used one. */
+  settledShare: 'quorate_limit_settled_ratio',
   timeLeft: 'quorate_limit_time_left_seconds',
 } as const;
+
+/** PromQL for the share that warnings compare with their threshold. @param rule empty for the general ones */
+export const judgedShare = (rule: string): string =>
+  `${LIMIT_METRICS.settledShare}{rule="${rule}"} or ${LIMIT_METRICS.usedShare}{rule="${rule}"}`;
 
 /** What a member says holds much of a resource. */
 export interface Holder {

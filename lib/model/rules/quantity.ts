@@ -28,7 +28,9 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
 ]);
 const HUMANIZED = /\$value\s*\|\s*humanize(Percentage|Duration)|humanize(Percentage|Duration)\s+\$value\b/;
 /** What is used of a limit, or what is free. */
-const LIMIT_SHARE = new RegExp(`^(?:1 - )?max *\\(${LIMIT_METRICS.usedShare}\\)$`);
+const LIMIT_SHARE = new RegExp(
+  `^(?:1 - )?(?:max *)?\\((?:${LIMIT_METRICS.settledShare} or )?${LIMIT_METRICS.usedShare}\\)$`,
+);
 const TIME_SPAN = /^(?=[^*/%^]*$).*(?:-\s*time\(\)|time\(\)\s*-)/s;
 
 const unitOfQuery = (query: string, subject: Subject): string => {

@@ -162,3 +162,33 @@ test('the page of a host’s disk doesn’t end when a member begins to report t
   world.run(10, () => ({ ...disk(1), ...ofMember('disk', 1) }));
   assert.deepEqual(world.pages(), PAGING);
 });
+
+/** One export on some hosts. The exporters of the others fail. */
+const exported = (usedShare: number, hosts: readonly string[]): Scrape =>
+  Object.assign(
+    Object.fromEntries(
+      ['a', 'b', 'c', 'd'].map((host) => [
+        `up{job="node", instance="${host}:9100"}`,
+        Number(hosts.includes(host)),
+      ]),
+    ),
+    ...hosts.map((host) =>
+      fileSystem(
+        `job="node", instance="${host}:9100", device="nas:/x", fstype="nfs4", mountpoint="/mnt"`,
+        usedShare,
+      ),
+    ),
+  );
+
+test('the one page of an export lasts while its mounts come and go, also after a restart', () => {
+  const world = filled((usedShare) => exported(usedShare, ['b', 'c', 'd']));
+  world.run(10, () => exported(1, ['a', 'b', 'c', 'd']));
+  assert.deepEqual(world.pages(), PAGING);
+  world.run(20, () => exported(1, ['c', 'd']));
+  assert.deepEqual(world.pages(), PAGING);
+  world.restart();
+  world.run(20, () => exported(1, ['c', 'd']));
+  assert.deepEqual(world.pages(), PAGING);
+  world.run(6, () => exported(0.5, ['c', 'd']));
+  assert.deepEqual(world.pages(), ENDED);
+});

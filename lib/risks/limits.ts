@@ -20,6 +20,7 @@ import { HISTORY_MS } from './history.ts';
 import type { History } from './history.ts';
 import { alertsByLimit, labelsOfAlert, limitLookup } from './limit-alerts.ts';
 import type { Ruled } from './limit-alerts.ts';
+import { lostMounts } from './lost-mounts.ts';
 import { Past, PAST_MS } from './past.ts';
 import { createPlacement } from './placement.ts';
 import type { NodesOf } from './placement.ts';
@@ -89,6 +90,8 @@ export const createLimits = (samples: Samples) => {
   let turns: { readonly firstAt: Ms; readonly lastAt: Ms } | null = null;
   /** The labels of the alerts whose limits the last turn couldn't judge. */
   let unjudged = new Set<string>();
+  /** The mounts of the alerts that were there before the first turn, until they are read or their alerts end. */
+  let lost: readonly Ruled[] = [];
   const limitsOf = (labels: Labels): Limit[] => (lookup ??= limitLookup(current))(labels);
 
   /** A file system that was read-only all along is an image. One that turns so when it is full is still full. */
@@ -174,11 +177,22 @@ export const createLimits = (samples: Samples) => {
       const alerts = [...topology.alerts.values()].filter(({ rule }) => LIMIT_ALERTS.has(rule));
       const ruled =
         alerts.length === 0 ? [] : all.map((reading) => ({ reading, rule: ruleOf(reading, topology) }));
-      const alerted = alertsByLimit([...ruled, ...known.values()], alerts);
+      if (turns === null) {
+        const readOf = limitLookup(ruled);
+        const unread = alerts.map(labelsOfAlert).filter((labels) => readOf(labels).length === 0);
+        lost = (yield* lostMounts(samples, unread, now)).map((reading) => ({ reading, rule: null }));
+      }
+      const alerted = alertsByLimit([...ruled, ...known.values(), ...lost], alerts);
+      lost = lost.filter(({ reading: { key } }) => alerted.has(key) && !known.has(key));
+      const read = new Set(ruled.map(({ reading }) => reading.key));
+      const gone = [...known.values(), ...lost]
+        .map(({ reading }) => reading)
+        .filter(({ key, source }) => source.of === 'host' && alerted.has(key) && !read.has(key));
       const chosen = withoutRepeats(
         all.filter((each) => counts(each) || alerted.has(each.key)),
         nodesOf,
         topology,
+        { hasAlert: (key) => alerted.has(key), isTracked: (key) => tracked.has(key), gone },
       );
       // Leaving out one that has an alert would announce its repair.
       const keys = new Set(chosen.map(({ key }) => key));

@@ -52,7 +52,10 @@ export const createPlacement = (
       ({ pod }) => pod,
     ),
   );
-  return ({ source, labels: { cluster = '', node, instance = '', namespace = '', part = '' } }) => {
+  const nodesOf: NodesOf = ({
+    source,
+    labels: { cluster = '', node, instance = '', namespace = '', part = '' },
+  }) => {
     if (source.of === 'host') return (byExporter().get(instance) ?? []).map(({ id }) => id);
     if (source.of === 'volume')
       return (
@@ -65,4 +68,6 @@ export const createPlacement = (
       return clusters.get(cluster)?.members.map((member) => member.node) ?? [];
     return [node ?? instance].filter((id) => nodes.has(id));
   };
+  return (reading) =>
+    reading.mounts === undefined ? nodesOf(reading) : [...new Set(reading.mounts.flatMap(nodesOf))];
 };

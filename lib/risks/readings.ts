@@ -22,6 +22,8 @@ export interface LimitReading {
   /** Null: the source only says what is left. */
   readonly allowed: number | null;
   readonly isReadOnly: boolean;
+  /** The file systems that it stands for, if they share a storage. */
+  readonly mounts?: readonly LimitReading[];
 }
 
 const QUERIES = SOURCES.map((source) => ({
@@ -97,7 +99,7 @@ export function* loadHistories(
 ): Task<void> {
   for (const [source, own] of Map.groupBy(limits, ({ reading }) => reading.source)) {
     const byKey = new Map<string | undefined, (typeof own)[number]>(
-      own.map((each) => [each.reading.key, each]),
+      own.map((each) => [identityOf(source, each.reading.series)?.key, each]),
     );
     const isWanted = (labels: Labels): boolean => byKey.has(identityOf(source, labels)?.key);
     for (const series of samples.named(source.metric, isWanted, from, to)) {

@@ -86,7 +86,11 @@ export const SOURCES: readonly LimitSource[] = [
     labelsOf: ofMember,
   },
   ofHost('disk', 'node_filesystem_avail_bytes', 'node_filesystem_size_bytes'),
-  ofHost('inodes', 'node_filesystem_files_free', 'node_filesystem_files'),
+  {
+    ...ofHost('inodes', 'node_filesystem_files_free', 'node_filesystem_files'),
+    // ZFS derives them from its free space, so they would repeat that alert.
+    filter: ON_DISK.replace('{', '{fstype!="zfs", '),
+  },
   ofKernel('file-descriptors', 'node_filefd_allocated', 'node_filefd_maximum'),
   ofKernel('tracked-connections', 'node_nf_conntrack_entries', 'node_nf_conntrack_entries_limit'),
   ofVolume('disk', 'kubelet_volume_stats_available_bytes', 'kubelet_volume_stats_capacity_bytes'),

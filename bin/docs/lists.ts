@@ -1,5 +1,5 @@
 import { SCOPE_PERMISSIONS } from '#lib/accounts/principal.ts';
-import { builtinGroups, limitRules } from '#lib/alerting/rules/builtin-rules.ts';
+import { builtinGroups, declarationOf, limitRules } from '#lib/alerting/rules/builtin-rules.ts';
 import { routes } from '#lib/engine/api/routes.ts';
 import { accessOf } from '#lib/http/route.ts';
 import type { Access, Description } from '#lib/http/route.ts';
@@ -32,7 +32,9 @@ export const alertsPage = (): string =>
             .filter((rule) => rule.kind === 'alert')
             .map((rule) => [
               withRunbook(rule.name),
-              rule.labels.severity ?? '',
+              declarationOf(rule)?.isWarningAmongPeers === true
+                ? '[critical or warning](../rules.md#severities)'
+                : (rule.labels.severity ?? ''),
               formatDuration(rule.forMs),
               (rule.annotations.summary ?? '').replaceAll(
                 /\{\{ (?:\w+ )?\$(?:labels\.)?(\w+)[^}]*\}\}/g,

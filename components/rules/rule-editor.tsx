@@ -218,7 +218,11 @@ export const RuleEditor = ({
                   <>
                     {expression}
                     <p className="note">
-                      {t('overrides.note', { name: rule.name, severity: form.severity })}
+                      {t('overrides.note', {
+                        name: rule.name,
+                        severity: form.severity,
+                        amongPeers: rule.builtin.isWarningAmongPeers === true ? 'yes' : 'no',
+                      })}
                     </p>
                   </>
                 ) : (

@@ -41,5 +41,9 @@ for (const [file, { tried, outcomes, explanations }] of readResults())
           shown.findings.some(({ effect }) => stopsWrites(effect) || effect === 'hides'),
           `the outage is shown as ${JSON.stringify(shown)}`,
         );
+        assert.ok(
+          verdicts.some(({ at, critical }) => at >= outage.from && at <= dueAt && critical.length > 0),
+          'a critical alert fires in time',
+        );
       });
   });

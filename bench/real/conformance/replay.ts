@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 
 import type { Verdict } from '#bench/harness/cluster/write-judge.ts';
+import { Alerts } from '#bench/simulations/world/alerts.ts';
 import { startReplay } from '#lib/detection/service/testdata/replay.ts';
 import type { Reply } from '#lib/detection/service/testdata/replay.ts';
 import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
@@ -35,6 +36,8 @@ const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined 
 
 export interface Replayed extends Verdict {
   readonly summary: Summary;
+  /** The names of the critical alerts that fire, without those of single systems. */
+  readonly critical: readonly string[];
 }
 
 /** Shows today's Quorate the responses of a recording, on a simulated clock. @returns its verdicts */
@@ -61,9 +64,10 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Replaye
   };
   const fromMs =
     Math.ceil(Math.min(-WARM_UP_MS, ...responses.map(({ sentAt }) => sentAt)) / SAMPLE_MS) * SAMPLE_MS;
-  const { watch, tMs, step, stop } = startReplay(
+  const alerts = new Alerts();
+  const { watch, clock, tMs, step, stop } = startReplay(
     { config: JSON.stringify(config), respond, serve, killed: resets },
-    () => undefined,
+    (_events, series) => alerts.write(series),
     { fromMs },
   );
   const verdicts: Replayed[] = [];
@@ -77,6 +81,7 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Replaye
       const margin = quorum?.margin.pessimistic ?? null;
       const { clusters, nodes } = watch.state.projection();
       const summary = clusterSummary(clusters.get(status.id) ?? status, (id) => nodes.get(id));
+      alerts.evaluate(clock.wall(), { clusters, nodes });
       verdicts.push({
         at: tMs(),
         level,
@@ -85,6 +90,7 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Replaye
         findings,
         margin,
         summary,
+        critical: alerts.firing().flatMap(({ rule, isCritical }) => (isCritical ? rule : [])),
       });
     }
   } finally {

@@ -10,6 +10,8 @@ import { runSync } from '#lib/model/task.ts';
 import { evaluateGroup } from '#lib/alerting/rules/group.ts';
 import type { GroupSurroundings, RuleState } from '#lib/alerting/rules/group.ts';
 import { builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
+import type { Topology } from '#lib/alerting/node-clusters.ts';
+import { variantsOf } from '#lib/alerting/rules/overrides/variants.ts';
 import { vectorOf } from '#lib/alerting/rules/series.ts';
 import { createTemplates } from '#lib/alerting/rules/template/alert-template.ts';
 
@@ -17,6 +19,7 @@ export interface FiringAlert {
   readonly rule: string;
   /** The affected node or cluster. */
   readonly subject: string;
+  readonly isCritical: boolean;
 }
 
 const CRITICAL = {
@@ -32,7 +35,7 @@ const TEMPLATES = createTemplates({
 });
 const EXPRESSIONS = new Map<string, Expr>(CRITICAL.rules.map(({ expr }) => [expr, parsePromql(expr)]));
 
-/** Evaluates the built-in critical rules on the series that a monitor writes. */
+/** Evaluates the built-in rules that can be critical on the series that a monitor writes. */
 export class Alerts {
   static readonly intervalMs: Ms = CRITICAL.intervalMs;
   /** The newest value of each series, by name and labels. No critical rule looks further back. */
@@ -46,7 +49,7 @@ export class Alerts {
     }
   }
 
-  evaluate(now: Ms): void {
+  evaluate(now: Ms, topology: Topology): void {
     const samples: Queryable = {
       select: (matchers) => {
         const name = matchers.find((matcher) => matcher.name === '__name__')?.value ?? '';
@@ -61,6 +64,7 @@ export class Alerts {
       write: () => undefined,
       mono: () => 0,
       templates: TEMPLATES,
+      variantsOf: (rule) => variantsOf(rule, () => topology),
     };
     this.#states = runSync(evaluateGroup(CRITICAL, now, this.#states, around)).rules;
   }
@@ -69,7 +73,11 @@ export class Alerts {
     return CRITICAL.rules.flatMap(({ id, name }) =>
       [...(this.#states.get(id)?.alerts.values() ?? [])]
         .filter(({ state }) => state === 'firing')
-        .map(({ labels }) => ({ rule: name, subject: labels.node ?? labels.cluster ?? '' })),
+        .map(({ labels }) => ({
+          rule: name,
+          subject: labels.node ?? labels.cluster ?? '',
+          isCritical: labels.severity === 'critical',
+        })),
     );
   }
 

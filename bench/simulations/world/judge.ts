@@ -101,7 +101,7 @@ export class Judge {
     this.#alerts.write(this.watcher.written());
     const { now } = this.#world.agenda;
     if (now % Alerts.intervalMs !== 0) return;
-    this.#alerts.evaluate(now);
+    this.#alerts.evaluate(now, projection);
     this.#judgeAlerts(this.#alerts.firing());
   }
 

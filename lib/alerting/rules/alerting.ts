@@ -81,22 +81,29 @@ type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 /** A rule whose overrides may make it differ from series to series. */
 type VariedRule = Rule & {
   readonly variants?: Variants | null;
-  /** The alerts that began under a former name of the rule, by the id that they would have now. */
+  /** The alerts that began under a former name of the rule or with another severity, by the id that they would have now. */
   readonly renamed?: ReadonlyMap<string, Alert>;
 };
 
 const idOf = (rule: Rule, labels: Labels): string => `${rule.id}/${fingerprint(labels)}`;
 
-/** An active alert keeps its name. With another, it would be another alert, and the first would seem to have recovered. */
-const withRenamed = (rule: VariedRule, alerts: ReadonlyMap<string, Alert>): VariedRule => ({
-  ...rule,
-  renamed: new Map(
-    alerts
-      .values()
-      .filter(({ state, labels }) => state !== 'resolved' && (labels.alertname ?? rule.name) !== rule.name)
-      .map((alert) => [idOf(rule, { ...alert.labels, alertname: rule.name }), alert]),
-  ),
-});
+/**
+ * An active alert keeps its name, and a severity that follows from its cluster. With others, it would be another alert,
+ * and the first would seem to have recovered.
+ */
+const withRenamed = (rule: VariedRule, alerts: ReadonlyMap<string, Alert>): VariedRule => {
+  const renamed = new Map<string, Alert>();
+  for (const alert of alerts.values()) {
+    const { state, labels } = alert;
+    if (state === 'resolved') continue;
+    const isKept = labels.severity !== 'info' && rule.variants?.keepsSeverity(labels) === true;
+    const severity = isKept ? rule.variants?.of(labels).labels.severity : undefined;
+    const isRegraded = severity !== undefined && severity !== labels.severity;
+    if (isRegraded || (labels.alertname ?? rule.name) !== rule.name)
+      renamed.set(idOf(rule, { ...labels, alertname: rule.name, ...(isRegraded && { severity }) }), alert);
+  }
+  return { ...rule, renamed };
+};
 
 /** The labels and annotations of the alert that a rule has for a sample. */
 export function* activeOf(

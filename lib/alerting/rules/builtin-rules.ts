@@ -29,6 +29,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     // One alert covers all outages of a crash loop. Its value is 0 in between.
     expr: 'quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)',
     severity: 'critical',
+    isWarningAmongPeers: true,
     summary: '{{ $labels.node }} {{ if eq $value 1.0 }}is down{{ else }}keeps going down{{ end }}.',
     description:
       'The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.',
@@ -94,7 +95,7 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
     isClusterless: true,
     expr: 'quorate_maintenance_overdue_nodes > 0',
     inMaintenance: 'sent',
-    severity: 'critical',
+    severity: 'warning',
     summary: 'The maintenance “{{ $labels.title }}” has overrun.',
     description: 'Its time is up, but not all of its nodes are known to be back and caught up.',
   },

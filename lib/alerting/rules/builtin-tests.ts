@@ -355,7 +355,7 @@ export const TESTS: Readonly<Record<string, string>> = {
       - alertname: MaintenanceOverrun
         eval_time: 30s
         exp_alerts:
-          - exp_labels: { title: db-1, severity: critical }
+          - exp_labels: { title: db-1, severity: warning }
             exp_annotations:
               summary: The maintenance “db-1” has overrun.
               description: Its time is up, but not all of its nodes are known to be back and caught up.

@@ -25,7 +25,7 @@ const RULES: Readonly<Record<TroubleKind, TroubleRule>> = {
   },
   database: {
     name: 'MonitorDatabaseUnreachable',
-    severity: 'critical',
+    severity: 'warning',
     summary: (database) => `Quorate can’t use ${database}.`,
     advice:
       'Alerts still go out, but may repeat. Changes other than silences and acknowledgements are refused until the database is back.',

@@ -271,7 +271,12 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const { query, termsOf, templates } = expressions;
   const ruleOf = ({ id, labels }: Pick<Alert, 'id' | 'labels'>): Rule | null =>
     manager.variantOf(id.slice(0, id.lastIndexOf('/')), labels);
-  const silences: Silences = new Silences({ ...options, externalLabels, notifications: () => notifications });
+  const silences: Silences = new Silences({
+    ...options,
+    externalLabels,
+    ruleOf,
+    notifications: () => notifications,
+  });
   const alertOf = (id: string): Alert | null => manager.alert(id) ?? external.alert(id);
   const notifications = new Notifications({
     ...options,

@@ -6,6 +6,7 @@ import { emptyProjection } from '#lib/events/projection.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
 import type { StoredFinding } from '#lib/model/clusters/finding.ts';
 
+import { absenceIn } from './absence.ts';
 import { explainedBy, maintenancesAt } from './maintenance.ts';
 import { silenceMatchers } from './silence.ts';
 
@@ -22,7 +23,7 @@ const silence = {
 
 const isWithheld = (
   labels: Record<string, string>,
-  { down = ['a'], at = 60_000, since = 2000, findings = [] as StoredFinding[] } = {},
+  { down = ['a'], at = 60_000, since = 2000, findings = [] as StoredFinding[], expr = 'up' } = {},
 ): boolean => {
   const nodeOf = (id: string): NodeStatus => ({
     id,
@@ -58,7 +59,10 @@ const isWithheld = (
   };
   const own = projection.clusters.get('own') ?? assert.fail();
   if (findings.length > 0) projection.clusters.set('own', { ...own, findings });
-  return explainedBy(maintenancesAt([silence], projection, at), labels, since, projection, at).length > 0;
+  return (
+    explainedBy(maintenancesAt([silence], projection, at), labels, since, projection, at, absenceIn(expr))
+      .length > 0
+  );
 };
 
 test('a node’s maintenance explains its own alerts, not those of its host or of another cluster', () => {
@@ -101,4 +105,21 @@ test('the lack of a leader waits only for a planned failover, and a lost quorum 
   assert.ok(isWithheld({ alertname: 'NoLeader', cluster: 'own' }, { findings }));
   assert.ok(!isWithheld({ alertname: 'NoLeader', cluster: 'own' }, { findings: [lost] }));
   assert.ok(!isWithheld({ alertname: 'QuorumLost', cluster: 'own' }, { findings }));
+});
+
+test('it explains a user’s rule about absent members, unless more has failed or the rule reads something else', () => {
+  const margin = 'quorate_cluster_quorum_margin{view="pessimistic", cluster="own"} < 1';
+  const dead = 'sum(quorate_node_state{state="down"}) > 0';
+  const lag = 'quorate_member_applied_lag > 1000';
+  assert.ok(isWithheld({ cluster: 'own' }, { expr: margin }));
+  assert.ok(isWithheld({}, { expr: `min(${margin})`, down: ['a', 'x'] }));
+  assert.ok(isWithheld({}, { expr: dead }));
+  assert.ok(isWithheld({ cluster: 'own', node: 'a' }, { expr: lag }));
+
+  assert.ok(!isWithheld({ cluster: 'own' }, { expr: margin, down: ['a', 'b'] }));
+  assert.ok(!isWithheld({ cluster: 'other' }, { expr: 'quorate_cluster_quorum_margin < 1' }));
+  assert.ok(!isWithheld({}, { expr: dead, down: ['a', 'x'] }));
+  assert.ok(!isWithheld({ cluster: 'own', node: 'b' }, { expr: lag }));
+  assert.ok(!isWithheld({ cluster: 'own' }, { expr: 'quorate_cluster_write_check_success == 0' }));
+  assert.ok(!isWithheld({ cluster: 'own' }, { expr: `${margin} and on (cluster) errors_total > 0` }));
 });

@@ -1,7 +1,12 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import { causesIn } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, Projection } from '#lib/events/projection.ts';
-import { effectOf, hasUnplannedFault, stopsWrites } from '#lib/model/clusters/finding.ts';
+import {
+  effectOf,
+  explainingMaintenance,
+  hasUnplannedFault,
+  stopsWrites,
+} from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -57,10 +62,26 @@ const isRecovering = (status: ClusterStatus, own: ReadonlySet<NodeId>): boolean 
   return !stopsWrites(effectOf(status)) && causes.length > 0 && causes.every(isOwn);
 };
 
+/** Whether a maintenance is all that keeps members of some clusters away. */
+const explainsAbsence = (
+  { nodes: own, endsAt }: Maintenance,
+  all: readonly ClusterStatus[],
+  at: Ms,
+): boolean =>
+  all.some(({ members }) => members.some(({ node }) => own.has(node))) &&
+  all.every(
+    (status) =>
+      effectOf(status) === 'none' ||
+      explainingMaintenance(status) !== null ||
+      hasFinding(status, 'planned-failover') ||
+      (at >= endsAt && isRecovering(status, own)),
+  );
+
 /**
  * The ids of the maintenances that explain an alert. After its end, one explains only what began during it, and only
  * while its nodes are up.
  * @param since when the alert's condition began
+ * @param absence see `absenceIn`, for the rule of a user
  */
 export const explainedBy = (
   maintenances: readonly Maintenance[],
@@ -68,12 +89,23 @@ export const explainedBy = (
   since: Ms,
   { nodes, clusters }: Projection,
   at: Ms,
+  absence: readonly string[] | null = null,
 ): string[] => {
   const { inMaintenance } = DECLARED_RULES.get(alertname) ?? {};
   if (inMaintenance === 'sent') return [];
   const isUp = (id: NodeId): boolean => (nodes.get(id)?.state ?? 'up') === 'up';
   const status = clusters.get(cluster);
-  const isAbout = ({ nodes: own, addresses, endsAt }: Maintenance): boolean => {
+  const isAbout = (maintenance: Maintenance): boolean => {
+    const { nodes: own, addresses, endsAt } = maintenance;
+    if (absence !== null && node === '') {
+      // An aggregation may have dropped the label.
+      const ids = status !== undefined ? [cluster] : absence.length > 0 ? absence : [...clusters.keys()];
+      return explainsAbsence(
+        maintenance,
+        ids.flatMap((id) => clusters.get(id) ?? []),
+        at,
+      );
+    }
     if (status?.members.some((member) => own.has(member.node)) === false) return false;
     if (status !== undefined && inMaintenance !== undefined && hasFinding(status, 'planned-failover'))
       return true;

@@ -73,6 +73,16 @@ export const GROUPS_WITHOUT_LEADER: FindingAlert = {
     '{{ $value }} can’t be read or written. Open the cluster to see which ones and where their replicas are.',
 };
 
+export const SEVERAL_REPLICAS_DOWN: FindingAlert = {
+  name: 'SeveralReplicasDown',
+  // A rolling restart may stop a member just before the previous one is seen again.
+  forMs: 15_000,
+  inMaintenance: 'withheld',
+  severity: 'critical',
+  summary: 'So many nodes of {{ $labels.cluster }} are down that some data may be unavailable.',
+  description: 'Data that has most of its replicas on them can’t be written.',
+};
+
 export const CLUSTER_UNKNOWN: FindingAlert = {
   name: 'ClusterUnknown',
   series: UNKNOWN,

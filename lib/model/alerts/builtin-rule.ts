@@ -27,7 +27,13 @@ export interface BuiltinRule {
   readonly inMaintenance?: 'withheld' | 'delayed' | 'sent';
   /** It is the warning about this limit of its system's members, in place of the general ones. */
   readonly limit?: ResourceId;
+  /** Critical: clients fail or data is lost, that is less than an hour away, or Quorate can't see or report an outage. */
   readonly severity: 'critical' | 'warning';
+  /**
+   * It says that one node serves nobody. That is only a warning for a member of a cluster that has others: if they can't
+   * take over, an alert about the cluster is critical.
+   */
+  readonly isWarningAmongPeers?: true;
   readonly summary: string;
   /** Its alerts name no cluster and no node, so it can't be tuned for single clusters. */
   readonly isClusterless?: true;

@@ -70,6 +70,7 @@ export const RUNBOOKS = [
   'ReplicationSlotInactive',
   'WalArchiveFailing',
   'ClusterLeftStopped',
+  'SeveralReplicasDown',
 ] as const;
 
 /**

@@ -9,6 +9,7 @@ export const rules = [
       expr: 'quorate_member_role{role="candidate"} == 1 and on (cluster) quorate_cluster_info{system="galera"}',
       forMs: MINUTES,
       severity: 'critical',
+      isWarningAmongPeers: true,
       summary: '{{ $labels.node }} isn’t in the primary component, so it rejects all queries.',
       description:
         'It has lost the majority of {{ $labels.cluster }}. Check its connection to the others. If no server is in the primary component any more, bootstrap the one with the newest data: `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"`.',

@@ -77,7 +77,7 @@ export const rules = [
       isOfMembers: true,
       expr: 'kafka_log_logmanager_offlinelogdirectorycount > 0 or max by (cluster) (quorate_cluster_finding{kind="log-offline"}) == 1',
       forMs: MINUTES,
-      severity: 'critical',
+      severity: 'warning',
       summary: 'A disk of {{ or $labels.instance $labels.cluster }} has failed.',
       description:
         'The broker goes on without it, so all partitions on it have lost a replica. Its log names the directory. Replace the disk, and restart the broker.',

@@ -9,6 +9,7 @@ export const rules = [
       expr: 'quorate_member_role{role="candidate"} == 1 and on (cluster) quorate_cluster_info{system="mysql-group-replication"}',
       forMs: MINUTES,
       severity: 'critical',
+      isWarningAmongPeers: true,
       summary: '{{ $labels.node }} runs, but isn’t an active member of its group.',
       description:
         'It has left {{ $labels.cluster }} or lost the majority, so it accepts no writes. Its error log says why. `START GROUP_REPLICATION` lets it join again.',

@@ -10,6 +10,7 @@ export const rules = [
       expr: 'quorate_nats_healthy == 0',
       forMs: 2 * MINUTES,
       severity: 'critical',
+      isWarningAmongPeers: true,
       summary: 'Streams or consumers on {{ $labels.node }} have no leader, or are behind.',
       description:
         'Those without a majority of their replicas accept no messages. `/healthz` of {{ $labels.node }} names the first one. Start the servers that hold the others. If a replica doesn’t catch up, restart its server.',

@@ -10,7 +10,7 @@ export const rules = [
         'label_replace(quorate_member_alarm{system="tikv", alarm=~"store .+ is down"}, "alarm", "$1 disconnected", "alarm", "(.+) down")',
       expr: 'max by (cluster, alarm) (quorate_member_alarm{system="tikv", alarm=~"store .+ is (disconnected|down)"}) == 1',
       forMs: MINUTES,
-      severity: 'critical',
+      severity: 'warning',
       summary: 'A TiKV node of {{ $labels.cluster }} is down: {{ $labels.alarm }}.',
       description:
         'Its regions have one replica less. Half an hour after the last heartbeat, PD makes new ones on other nodes. Check the node and its log.',

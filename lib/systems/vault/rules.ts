@@ -9,6 +9,7 @@ export const rules = [
       expr: 'quorate_vault_sealed == 1',
       forMs: MINUTES,
       severity: 'critical',
+      isWarningAmongPeers: true,
       summary: '{{ $labels.node }} is sealed.',
       description:
         'It can’t decrypt its data, so it neither serves clients nor counts for the quorum of {{ $labels.cluster }}. Run `vault operator unseal` there. With auto-unseal, check the connection to the key service.',

@@ -1,4 +1,5 @@
 import { Random } from '#bench/harness/random.ts';
+import { emptyProjection } from '#lib/events/projection.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Config } from '#lib/settings/config.ts';
 import { loadConfig } from '#lib/settings/load.ts';
@@ -87,7 +88,7 @@ export const playRequests = async (seed: number, write?: (line: string) => void)
   for (;;) {
     await agenda.runUntil(agenda.now + Alerts.intervalMs);
     alerts.write(monitor.written());
-    alerts.evaluate(EPOCH + agenda.now);
+    alerts.evaluate(EPOCH + agenda.now, monitor.projection() ?? emptyProjection);
     const moments = services.map(momentOf);
     for (const moment of moments) {
       const { service, status, pages } = moment;

@@ -3,7 +3,7 @@ import { isoOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import { CRITICAL_THRESHOLD } from '#lib/model/alerts/rule-annotations.ts';
 import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 
-import { BUILTIN_RULES } from '../builtin-rules.ts';
+import { BUILTIN_RULES, declarationOf } from '../builtin-rules.ts';
 import { isPerCluster } from '../overrides/overrides.ts';
 import { thresholdOf } from '../overrides/threshold.ts';
 import type { Rule, RuleDraft } from '../rule.ts';
@@ -50,6 +50,7 @@ const overridesDto = ({
       forMs: builtin.forMs,
       threshold: thresholdOf(builtin.expr)?.value ?? null,
       isPerCluster: isPerCluster(builtin),
+      ...(declarationOf(builtin)?.isWarningAmongPeers && { isWarningAmongPeers: true }),
       given: givenOverrides.map(overrideDto),
     },
   };

@@ -96,6 +96,8 @@ export const RuleSchema = RuleDraftSchema.extend({
       /** Null: it has none. */
       threshold: z.number().nullable(),
       isPerCluster: z.boolean(),
+      /** Unless an override gives a severity, it is a warning for a member of a cluster that has others. */
+      isWarningAmongPeers: z.literal(true).optional(),
       /** Overrides from the configuration file, and those that follow from `NodeDown`. */
       given: z.array(RuleOverrideSchema.extend({ from: z.enum(['file', 'NodeDown']) })),
     })

@@ -135,7 +135,7 @@ groups:
       - alert: MaintenanceOverrun
         expr: quorate_maintenance_overdue_nodes > 0
         labels:
-          severity: critical
+          severity: warning
         annotations:
           summary: The maintenance “{{ $labels.title }}” has overrun.
           description: Its time is up, but not all of its nodes are known to be back and caught up.
@@ -341,7 +341,7 @@ groups:
       - alert: MonitorDatabaseUnreachable
         expr: quorate_monitor_trouble{kind="database"} == 1
         labels:
-          severity: critical
+          severity: warning
         annotations:
           summary: Quorate can’t use {{ $labels.subject }}.
           description: "Alerts still go out, but may repeat. Changes other than silences and acknowledgements are refused until the database is back. Details: {{ $labels.reason }}"
@@ -497,3 +497,11 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} was stopped on purpose, and still takes no writes."
           description: That has lasted for 30 minutes. If the work on its primary is done, start it again.
+      - alert: SeveralReplicasDown
+        expr: max by (cluster) (quorate_cluster_finding{kind=~"replicas-down|data-nodes-down"})
+        for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: So many nodes of {{ $labels.cluster }} are down that some data may be unavailable.
+          description: Data that has most of its replicas on them can’t be written.

@@ -13,6 +13,7 @@ import type { EventDraft } from '#lib/model/event.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import { matcherText } from '#lib/model/series/matcher-text.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import type { Rule } from '#lib/alerting/rules/rule.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { reportFailureOf } from '#lib/runtime/task-failures.ts';
 import { retentionTime } from '#lib/runtime/trusted-time.ts';
@@ -20,6 +21,7 @@ import type { StateLog } from '#lib/storage/state-log.ts';
 import type { StateChange, StateReader, Version } from '#lib/storage/state/state-store.ts';
 import { createVersionedRepository } from '#lib/storage/versioned-repository.ts';
 
+import { absenceIn } from '../absence.ts';
 import { explainedBy, maintenancesAt } from '../maintenance.ts';
 import type { Maintenance } from '../maintenance.ts';
 import {
@@ -71,6 +73,8 @@ export interface SilencesOptions {
   readonly log: StateLog;
   readonly projection: () => Projection;
   readonly externalLabels: () => Labels;
+  /** Null: the alert comes from another program. */
+  readonly ruleOf: (alert: Matched) => Rule | null;
   readonly notifications: () => Pick<Notifications, 'inhibitedBy' | 'inhibitions' | 'unsilenced'>;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
 }
@@ -169,7 +173,10 @@ export class Silences {
   withheldBy({ id, labels }: Matched, at: Ms, since: Ms = at): readonly string[] {
     if (this.#maintenances.length === 0) return [];
     const projection = this.#options.projection();
-    return explainedBy(this.#maintenances, labels, projection.alerts.get(id)?.since ?? since, projection, at);
+    const rule = this.#options.ruleOf({ id, labels });
+    const absence = rule === null || rule.source === 'builtin' ? null : absenceIn(rule.expr);
+    const began = projection.alerts.get(id)?.since ?? since;
+    return explainedBy(this.#maintenances, labels, began, projection, at, absence);
   }
 
   /** The silences with a title or a reservation, in any state. */

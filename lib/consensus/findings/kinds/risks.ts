@@ -11,7 +11,14 @@ import {
   quorumLostWording,
 } from '#lib/consensus/verdict/vote-sentences.ts';
 import { worded } from '#lib/consensus/verdict/wording.ts';
-import { CLUSTER_DEGRADED, MEMBERS_MISSING, NO_LEADER, QUORUM_AT_RISK, QUORUM_LOST } from '../alerts.ts';
+import {
+  CLUSTER_DEGRADED,
+  MEMBERS_MISSING,
+  NO_LEADER,
+  QUORUM_AT_RISK,
+  QUORUM_LOST,
+  SEVERAL_REPLICAS_DOWN,
+} from '../alerts.ts';
 import { dependenciesThatAre } from '../dependencies.ts';
 import { lastedMs, reported } from '../facts.ts';
 import { servesWithoutVotes } from '../groups.ts';
@@ -84,7 +91,7 @@ export const RISKS = {
     find: reported((facts) => !areMostReplicasDown(facts) && about(downReplicas(facts))),
     say: replicasDownWording,
     canBePlanned: true,
-    alerts: ['NodeDown'],
+    alerts: [SEVERAL_REPLICAS_DOWN, 'NodeDown'],
     next: ({ nodes }) => message('next.bring-back', { nodes }),
   }),
   'data-nodes-down': impact({
@@ -94,7 +101,7 @@ export const RISKS = {
     say: reported((facts, { name }) =>
       worded(message('verdict.data-nodes-down', { name, count: dataNodes(facts).down }), 'headline.at-risk'),
     ),
-    alerts: ['TiKVStoreDown'],
+    alerts: [SEVERAL_REPLICAS_DOWN, 'TiKVStoreDown'],
     next: () => message('next.replicas'),
   }),
   'no-manager': impact({

@@ -102,7 +102,7 @@ test.describe('when the leader is killed', () => {
       await expect(story).toContainText(text);
     const lanes = overview.getByTestId('change-lanes');
     await expect(lanes.locator('[data-lane="state"] [data-word="down"]')).toHaveCount(2); // one is two hours old
-    await expect(lanes.locator('[data-lane="alert"] [data-word="critical"]')).not.toHaveCount(0);
+    await expect(lanes.locator('[data-lane="alert"] [data-word="warning"]')).not.toHaveCount(0);
     for (const mark of ['leader.elected', 'fault.injected'])
       await expect(lanes.locator(`[data-mark="${mark}"]`)).not.toHaveCount(0);
 
@@ -163,8 +163,8 @@ test.describe('when the leader is killed', () => {
   test('its alert fires, and can be found, explained and opened by keyboard', async () => {
     const row = alertRow(alerts, 'NodeDown').filter({ hasText: old });
     await expect(row).toHaveAttribute('data-state', 'firing');
-    await expect(row).toContainText('critical');
-    await expect(alerts.getByTestId('verdict')).toContainText('1 critical alert');
+    await expect(row).toContainText('warning');
+    await expect(alerts.getByTestId('verdict')).toContainText('1 warning');
     const link = alerts.getByRole('navigation').getByRole('link', { name: /^Alerts, \d+ firing/ });
     await expect(link).toBeVisible();
 
@@ -188,7 +188,7 @@ test.describe('when the leader is killed', () => {
     await expect(alerts.getByTestId('alert-detail')).toHaveCount(0);
 
     const bands = alerts.getByTestId('bands');
-    await expect(bands.locator('[data-lane] [data-word="critical"]').first()).toBeAttached();
+    await expect(bands.locator('[data-lane] [data-word="warning"]').first()).toBeAttached();
     for (const mark of ['leader.elected', 'fault.injected'])
       await expect(bands.locator(`[data-mark="${mark}"]`).first()).toBeAttached();
     await bands.focus();

@@ -116,7 +116,7 @@ test('an outage opens an incident that a user can take, hand back and comment on
   });
   assert.deepEqual([alert.node, alert.incident], ['kv-3', id]);
   const { summary } = await read(ClusterSchema, 'GET /api/clusters/kv');
-  assert.equal(summary.firing.critical, 1);
+  assert.equal(summary.firing.critical, 0);
 
   const own = (owner: string | null) => answer(`PUT /api/incidents/${id}/owner`, { body: { owner } });
   assert.equal((await own(' Ben ')).status, 204);

@@ -1,5 +1,5 @@
-/** What happens in a step: an operation that harms nothing, trouble on the monitor's path, or a real failure. */
-export type Kind = 'harmless' | 'path' | 'failure';
+/** What happens in a step: an operation that harms nothing, trouble on the monitor's path, the loss of one member, or an outage. */
+export type Kind = 'harmless' | 'path' | 'member' | 'failure';
 
 /** An alert that a receiver got during a step. */
 export interface Sent {
@@ -48,9 +48,14 @@ export const differencesOf = (kind: Kind, ours: readonly Sent[], theirs: readonl
     onlyOurs: unmatched(ours, theirs),
     onlyTheirs: unmatched(theirs, ours),
     regressions: [
-      ...(kind === 'failure'
-        ? named('lost page', onlyPaged(theirs, ours))
-        : named('new false page', onlyPaged(ours, theirs))),
+      ...(kind === 'failure' ? named('lost page', onlyPaged(theirs, ours)) : []),
+      ...(kind === 'member'
+        ? named(
+            'lost alert',
+            theirs.filter((each) => isPage(each) && !ours.some(({ cluster }) => cluster === each.cluster)),
+          )
+        : []),
+      ...(kind === 'harmless' || kind === 'path' ? named('new false page', onlyPaged(ours, theirs)) : []),
       ...named('left firing', onlyPaged(ours.filter(isLeftFiring), theirs.filter(isLeftFiring))),
     ],
   };

@@ -135,11 +135,13 @@ export const STEPS: readonly Step[] = [
     'passing-429': [2, respond(429)],
     'revoked-login': [30, inject(fault('revoked-login'), ({ clusters }) => clusters.slice(0, 2))],
   }),
-  ...steps('failure', {
+  ...steps('member', {
     'killed-follower': [35, inject({ ...fault('killed-leader'), on: 'follower' })],
     'killed-leader': [40, inject(fault('killed-leader'))],
     'frozen-leader': [45, inject(fault('frozen-leader'))],
     'cut-off-leader': [45, inject(fault('cut-off-leader'), onlyClusters)],
+  }),
+  ...steps('failure', {
     'lost-quorum': [40, killMajority],
     'lost-quorum-with-lost-packets': [40, inTurn(losePackets, wait(10), killMajority)],
     'lost-quorum-before-restart': [40, inTurn(killMajority, restart('SIGKILL'))],

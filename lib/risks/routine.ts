@@ -1,7 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Bucket, History } from './history.ts';
-import { PAST_STEP_MS } from './past.ts';
+import { PAST_MS, PAST_STEP_MS } from './past.ts';
 
 /** A growth that ended well: there was room at its peak, and at least half of it was given back. */
 interface Rise {
@@ -58,6 +58,8 @@ const NOISE = 0.01;
 const PACE_STEPS = 8;
 /** Beyond its usual peak, a rise gets no more tolerance than leaves this time for a page. */
 const LAST_MS: Ms = 180_000;
+/** But it gets what it gains in this time, since its true peaks lay between two samples. */
+const UNSEEN_MS: Ms = 30_000;
 
 /** The positions of each trough, the peak after it, and the next trough. The level moves by more than `least` between them. */
 const swingsIn = (buckets: readonly Bucket[], least: number): [number, number, number][] => {
@@ -143,7 +145,7 @@ const precedentsAt = (rises: readonly Rise[], now: Ms): Precedent[] => {
     const period = rise.to - rise.from > DAY_MS + SLACK_MS ? 7 : 1;
     const most = period * Math.floor((now - rise.from + SLACK_MS) / (period * DAY_MS));
     for (let days = most; days > 0 && now - days * DAY_MS <= rise.to + SLACK_MS; days -= period)
-      if (days <= 7 || days % 7 === 0) found.push({ ...rise, days });
+      if (days <= 7 || (days % 7 === 0 && days * DAY_MS < PAST_MS)) found.push({ ...rise, days });
   }
   return found;
 };
@@ -169,8 +171,8 @@ export const courseOf = (
     const base = Math.min(level, lowestOf(run));
     const top = Math.max(peak, base + height);
     if (top > -LEAST_ROOM * allowed) return null;
-    const tolerance = Math.min(-top / 2, height / 4 + noise, -top - pace * LAST_MS);
-    if (level > top + Math.max(0, tolerance)) return null;
+    const spare = Math.max(-top - pace * LAST_MS, pace * UNSEEN_MS + noise);
+    if (level > top + Math.min(-top / 2, height / 4 + noise, spare)) return null;
     const isOver = isAlone && swingsIn(run, height / ALIKE).length > 0;
     return isOver ? null : base;
   };

@@ -36,11 +36,13 @@ test('a backup beyond 90% whose start varies raises nothing from the third night
 });
 
 test('a fast backup may end a little higher than before, but pages before the disk is full if it goes on', () => {
-  const lastingFor = (extraMs: number): Disk => (at) => {
-    const sinceMs = (at % DAY) - BACKUP_AT;
-    const lengthMs = 9 * MINUTE + (at > 3 * DAY ? extraMs : 0);
-    return sinceMs < 0 || sinceMs > lengthMs ? 0.46 : 0.46 + (0.05 * sinceMs) / MINUTE;
-  };
+  const lastingFor =
+    (extraMs: number): Disk =>
+    (at) => {
+      const sinceMs = (at % DAY) - BACKUP_AT;
+      const lengthMs = 9 * MINUTE + (at > 3 * DAY ? extraMs : 0);
+      return sinceMs < 0 || sinceMs > lengthMs ? 0.46 : 0.46 + (0.05 * sinceMs) / MINUTE;
+    };
   assert.deepEqual(daysOf(alarms(lastingFor(30_000), 4 * DAY).pages), [0]);
   assert.deepEqual(daysOf(alarms(lastingFor(HOUR), 3 * DAY + BACKUP_AT + 10.25 * MINUTE).pages), [0, 3]);
 });

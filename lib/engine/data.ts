@@ -254,7 +254,7 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     projection: events.projection,
     naming: () => naming,
     riskOf: (labels) => risks.ofAlert(labels),
-    isLimitUnjudged: (labels) => risks.isUnjudged(labels),
+    limitEvidence: (labels) => risks.evidenceOf(labels),
     appender: alertAppender(samples),
     ownAppender: alertAppender(samples),
     duty: storage.duty,

@@ -30,7 +30,8 @@ const paged = () => {
     );
     const idOf = (labels: Labels): string => JSON.stringify(labels);
     for (const [id, { labels }] of alerts)
-      if (!due.map(idOf).includes(id) && !world.isUnjudged(labels) && alerts.delete(id)) ended.push(id);
+      if (!due.map(idOf).includes(id) && world.evidenceOf(labels) !== 'none' && alerts.delete(id))
+        ended.push(id);
     for (const labels of due)
       alerts.set(idOf(labels), { rule: 'LimitImminent', state: 'firing', labels } as unknown as AlertStatus);
   };
@@ -189,6 +190,10 @@ test('the one page of an export lasts while its mounts come and go, also after a
   world.restart();
   world.run(20, () => exported(1, ['c', 'd']));
   assert.deepEqual(world.pages(), PAGING);
+  assert.equal(
+    world.evidenceOf({ ...world.limits()[0]?.reading.labels, alertname: 'LimitImminent' }),
+    'other-hosts',
+  );
   world.run(6, () => exported(0.5, ['c', 'd']));
   assert.deepEqual(world.pages(), ENDED);
 });

@@ -4,7 +4,7 @@ import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { Samples } from '#lib/infrastructure/sources.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { isHolder, LIMIT_METRICS, LIMIT_PAGE, LIMIT_WARNINGS, RESOURCES } from '#lib/model/risks/limit.ts';
-import type { Holder, ReachedLimit } from '#lib/model/risks/limit.ts';
+import type { Holder, LimitEvidence, ReachedLimit } from '#lib/model/risks/limit.ts';
 import { labelsKey } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Task } from '#lib/model/task.ts';
@@ -226,9 +226,12 @@ export const createLimits = (samples: Samples) => {
     current: (): readonly Limit[] => current,
     /** The limits that an alert with these labels is about. */
     limitsOf,
-    /** Whether nothing shows that the limit of an alert has room again, so that the alert must not end. */
-    isUnjudged: (labels: Labels, now: Ms): boolean =>
-      turns === null || Math.abs(now - turns.lastAt) > TURN_VALID_MS || unjudged.has(labelsKey(labels)),
+    evidenceOf: (labels: Labels, now: Ms): LimitEvidence => {
+      if (turns === null || Math.abs(now - turns.lastAt) > TURN_VALID_MS || unjudged.has(labelsKey(labels)))
+        return 'none';
+      const mounts = limitsOf(labels).flatMap(({ reading }) => reading.mounts ?? []);
+      return mounts.some((mount) => mount.labels.instance !== labels.instance) ? 'other-hosts' : 'own';
+    },
     /** The limits that would explain the failure of a node. */
     reached: (now: Ms): ReachedLimit[] =>
       [...known.values()].flatMap(({ reading: { key, source, labels }, reachedAt, nodes, holder }) => {

@@ -5,7 +5,7 @@ import { done, runSync } from '#lib/model/task.ts';
 
 import { evaluateGroup as evaluateTask, retireRule, unevaluated } from './group.ts';
 import type { GroupSurroundings } from './group.ts';
-import { builtinRules } from './builtin-rules.ts';
+import { builtinRules, limitRules } from './builtin-rules.ts';
 import type { Rule, RuleGroup } from './rule.ts';
 import type { RuleSample } from './series.ts';
 
@@ -165,4 +165,16 @@ void test('lets other work run between the alerts that it enriches', () => {
   const atPauses = new Set<number>();
   while (task.next().done !== true) atPauses.add(enriched);
   assert.deepEqual([...atPauses], [0, 1, 2, 3]);
+});
+
+void test('the page of a storage ends while the host in its labels is away, if other hosts see room', () => {
+  const page = limitRules.rules.find(({ name }) => name === 'LimitImminent') ?? assert.fail();
+  const group = groupOf([{ ...page, forMs: 0, keepFiringForMs: 0 }]);
+  const host = [{ labels: { instance: 'a:9100' }, value: 0 }];
+  const { rules } = evaluateGroup(group, 0, new Map(), place({ [page.expr]: host }).around);
+  const changes = (['own', 'other-hosts'] as const).map((evidence) => {
+    const around = { ...place({ 'up == 0': host }).around, limitEvidence: () => evidence };
+    return evaluateGroup(group, 1, rules, around).transitions.map(({ to }) => to);
+  });
+  assert.deepEqual(changes, [[], ['resolved']]);
 });

@@ -6,6 +6,7 @@ import {
 } from '#lib/model/alerts/rule-annotations.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { criticalLevelOf } from '#lib/model/rules/levels.ts';
+import type { LimitEvidence } from '#lib/model/risks/limit.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { QueryResult, VectorSample } from '#lib/query/promql/value.ts';
@@ -63,8 +64,8 @@ export interface GroupSurroundings {
   readonly runsSince?: Ms;
   /** Absent: it isn't known, as in unit tests of rules. */
   readonly monitored?: Monitored | undefined;
-  /** Whether the limit that an alert is about can't be judged now. */
-  readonly isLimitUnjudged?: ((labels: Labels) => boolean) | undefined;
+  /** What shows the state of the limit that an alert is about. */
+  readonly limitEvidence?: ((labels: Labels) => LimitEvidence) | undefined;
   /** Absent: Quorate has never been stopped, and there are no other replicas. */
   readonly inheritance?: Inheritance | undefined;
   /** Absent: alerts don't wait for observers, as in unit tests of rules. */
@@ -141,7 +142,7 @@ function* observe(
 const doubtOf = (
   rule: Rule,
   at: Ms,
-  { query, inheritance, sourcesOf, monitored, isLimitUnjudged, runsSince = -Infinity }: GroupSurroundings,
+  { query, inheritance, sourcesOf, monitored, limitEvidence, runsSince = -Infinity }: GroupSurroundings,
 ): Doubt => {
   function* vectorAt(expr: string, when: Ms): Task<readonly VectorSample[]> {
     return vectorOf(yield* query(expr, when));
@@ -152,11 +153,13 @@ const doubtOf = (
   const isLost = monitored && declarationOf(rule) && createLostCheck(at, vectorAt, monitored);
   const isOfLimit = LIMIT_ALERTS.has(declarationOf(rule)?.name ?? '');
   return function* doubt(alert) {
+    const evidence = isOfLimit && alert.state === 'firing' ? limitEvidence?.(alert.labels) : undefined;
+    if (evidence === 'other-hosts') return null;
     if (isObserverAwaited(alert, at - runsSince)) return 'unobserved';
     if (isUnobserved !== undefined && (yield* isUnobserved(alert))) return 'unobserved';
     if (isWorse !== null && (yield* isWorse(alert))) return 'worse';
     if (isLost !== undefined && (yield* isLost(alert))) return 'unobserved';
-    if (isOfLimit && alert.state === 'firing' && isLimitUnjudged?.(alert.labels) === true) return 'unknown';
+    if (evidence === 'none') return 'unknown';
     return check !== undefined && (yield* check.lacksSamples(alert)) ? 'unknown' : null;
   };
 };

@@ -116,7 +116,7 @@ export interface AlertingOptions {
   readonly projection: () => Projection;
   readonly naming: () => Naming;
   readonly riskOf?: EnrichOptions['riskOf'];
-  readonly isLimitUnjudged?: GroupSurroundings['isLimitUnjudged'];
+  readonly limitEvidence?: GroupSurroundings['limitEvidence'];
   /** For what rules record. */
   readonly appender: Appender;
   /** For the series that built-in rules read, which recording rules must not crowd out. */
@@ -145,7 +145,7 @@ const routed = ({ notify, externalLabels, self }: AlertsConfig): unknown => [
 
 /** Where alerts come from: our own rules, and other programs. Both store their transitions in the same way. */
 const createSources = (
-  { clock, log, scheduler, appender, projection, canary, duty, pause, isLimitUnjudged }: AlertingOptions,
+  { clock, log, scheduler, appender, projection, canary, duty, pause, limitEvidence }: AlertingOptions,
   {
     config,
     ...parts
@@ -174,7 +174,7 @@ const createSources = (
     variantsOf: (rule) => variantsOf(rule, projection),
     repeatsOf: (rule) => repeatsOf(rule, projection),
     monitored: projection,
-    isLimitUnjudged,
+    limitEvidence,
     write: (values, stale, at) => appender.append({ at, values, stale }),
     afterEvaluation: ({ source, name }, at) =>
       source === 'builtin' && name === builtinRules.name

@@ -107,6 +107,12 @@ export interface ReachedLimit extends NamedLimit {
   readonly node: string;
 }
 
+/**
+ * What shows whether the limit of an alert has room again. With `none`, the alert must not end. With `other-hosts`, it may end even
+ * while the host in its labels is away.
+ */
+export type LimitEvidence = 'none' | 'own' | 'other-hosts';
+
 /** The general alerts about limits. */
 export const LIMIT_WARNINGS = ['LimitNearlyReached', 'LimitApproaching'] as const;
 export const LIMIT_PAGE = 'LimitImminent';

@@ -4,7 +4,7 @@ import { keepWriting } from '#lib/infrastructure/service/keep-writing.ts';
 import type { Samples } from '#lib/infrastructure/sources.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { refusal } from '#lib/model/refusal.ts';
-import type { ReachedLimit } from '#lib/model/risks/limit.ts';
+import type { LimitEvidence, ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Scheduler } from '#lib/runtime/scheduler.ts';
@@ -153,7 +153,7 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
       described.set(limit, risk);
       return risk;
     },
-    isUnjudged: (labels: Labels): boolean => limits.isUnjudged(labels, clock.wall()),
+    evidenceOf: (labels: Labels): LimitEvidence => limits.evidenceOf(labels, clock.wall()),
     /** @param onReached gets the limits that would explain a failure, after each turn */
     run: (
       appender: Appender,

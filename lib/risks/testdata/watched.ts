@@ -78,7 +78,7 @@ export const watched = (topology: Projection = topologyOf({})) => {
     restart: (): void => void (limits = createLimits(samples.selection)),
     /** Time passes without any reading, as during a stop or a step of the clock. */
     skip: (minutes: number): void => void (now += minutes * 60_000),
-    isUnjudged: (labels: Labels): boolean => limits.isUnjudged(labels, now),
+    evidenceOf: (labels: Labels) => limits.evidenceOf(labels, now),
     now: (): Ms => now,
     limits: () => limits.current(),
     reached: () => limits.reached(now),

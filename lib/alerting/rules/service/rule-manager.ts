@@ -43,7 +43,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly variantsOf?: GroupSurroundings['variantsOf'];
   readonly repeatsOf?: GroupSurroundings['repeatsOf'];
   readonly monitored?: () => Monitored;
-  readonly isLimitUnjudged?: GroupSurroundings['isLimitUnjudged'];
+  readonly limitEvidence?: GroupSurroundings['limitEvidence'];
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
   /** Runs after each evaluation of a group, in the same way. */
@@ -304,7 +304,7 @@ export class RuleManager {
         repeatsOf: this.#options.repeatsOf,
         inheritance: this.#inheritance,
         monitored: this.#options.monitored?.(),
-        isLimitUnjudged: this.#options.isLimitUnjudged,
+        limitEvidence: this.#options.limitEvidence,
         sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),
       }),

@@ -197,3 +197,10 @@ test('the one page of an export lasts while its mounts come and go, also after a
   world.run(6, () => exported(0.5, ['c', 'd']));
   assert.deepEqual(world.pages(), ENDED);
 });
+
+test('the page of an export ends when it is freed, although the last sample of a failed host lingers', () => {
+  const world = filled((usedShare) => exported(usedShare, ['b', 'c']));
+  world.run(1, () => exported(1, ['c']));
+  world.run(1, () => exported(0.5, ['c']));
+  assert.deepEqual(world.pages(), ENDED);
+});

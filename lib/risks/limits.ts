@@ -29,7 +29,7 @@ import type { LimitReading } from './readings.ts';
 import { withoutRepeats } from './repeats.ts';
 import { TrackedLimit } from './tracked-limit.ts';
 import type { Outlook } from './tracked-limit.ts';
-import { unreadCheck } from './unread-limits.ts';
+import { unreadCheck, withoutLingering } from './unread-limits.ts';
 
 /** All that is known about a limit. */
 export interface Limit extends Outlook, Ruled {
@@ -171,7 +171,7 @@ export const createLimits = (samples: Samples) => {
   return {
     /** Reads and forecasts all limits. Call it every 15 seconds. @returns the subjects that have too many */
     *update(topology: Topology & Pick<Projection, 'alerts'>, now: Ms): Task<Excess[]> {
-      const all = yield* readLimits(samples, now);
+      const all = yield* withoutLingering(samples, yield* readLimits(samples, now), now);
       const unames = (yield* vectorAt(samples, UNAMES, now)).map(({ labels }) => labels);
       const nodesOf = createPlacement(topology, all, unames);
       const alerts = [...topology.alerts.values()].filter(({ rule }) => LIMIT_ALERTS.has(rule));

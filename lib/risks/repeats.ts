@@ -48,7 +48,11 @@ const oneForEach = (
       ? undefined
       : unclaimed
           .values()
-          .find((last) => (last.mounts ?? [last]).some((was) => mounts.some((each) => wasBeside(was, each))));
+          .find((last) =>
+            (last.mounts ?? [last]).some((was) =>
+              mounts.some((each) => was.key === each.key || wasBeside(was, each)),
+            ),
+          );
     if (named !== undefined) unclaimed.delete(named);
     return joinMounts(mounts, lead, named);
   });

@@ -7,13 +7,26 @@ import { parsePromql } from '#lib/query/promql/promql.ts';
 
 import { vectorAt } from './readings.ts';
 import type { LimitReading } from './readings.ts';
+import { originOf } from './storages.ts';
 
 /** A target that responds, or whose series were ended on purpose. Those of one that falls silent only grow old. */
 const SPEAKING = parsePromql('up == 1 or last_over_time(up[5m]) unless up');
+const FAILING = parsePromql('up == 0');
 const BROKEN_MOUNTS = parsePromql('node_filesystem_device_error == 1');
 const PARTLY_UNREAD = parsePromql('quorate_member_partly_unread == 1');
 
 const targetOf = ({ job, instance }: Labels): string => `${job}\n${instance}`;
+
+/**
+ * Leaves out the exports of hosts that can't be scraped. If one failed while Quorate was stopped, its last sample lingers, and would
+ * contradict the other hosts.
+ */
+export function* withoutLingering(samples: Samples, readings: LimitReading[], at: Ms): Task<LimitReading[]> {
+  const failing = new Set((yield* vectorAt(samples, FAILING, at)).map(({ labels }) => targetOf(labels)));
+  return failing.size === 0
+    ? readings
+    : readings.filter((each) => !(originOf(each)?.remote && failing.has(targetOf(each.series))));
+}
 
 /**
  * Tells a limit that can't be read from one that is gone, such as a disk that was unmounted.

@@ -36,11 +36,11 @@ test('an alert is acknowledged by the link in its message, handed over and silen
   await eventually('there is a message', () => receiver.received.length > 0);
   const link = receiver.received[0]?.body.acknowledgeURL ?? '';
   await page.goto(product.url + new URL(link).pathname);
-  await expect(page.getByRole('heading')).toHaveText('1 alert is firing.');
+  await expect(page.getByRole('heading')).toContainText('Leak');
   expect(await seriousFaultsOf(page)).toEqual([]);
   await page.getByLabel('Your name').fill('Bob');
   await page.getByRole('button', { name: 'Acknowledge' }).click();
-  await expect(page.getByRole('heading')).toHaveText('Acknowledged.');
+  await expect(page.getByRole('status')).toContainText('Acknowledged.');
 
   await openPage(page, `${product.url}/alerts`);
   const row = page.getByTestId('alerts').locator('tr[data-row]', { hasText: 'Leak' });

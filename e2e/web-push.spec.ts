@@ -56,7 +56,7 @@ test('a browser subscribes in Settings, shows the alert, and its buttons acknowl
     });
     await expect
       .poll(() => worker.evaluate(SHOWN))
-      .toEqual(['[FIRING:1] Leak', 'Acknowledge', 'Silence for 1 hour']);
+      .toEqual([expect.stringMatching(/^\S+ \w+: Leak/), 'Acknowledge', 'Silence for 1 hour']);
     await worker.evaluate(clickOf('acknowledge'));
     await expect
       .poll(async () =>

@@ -10,7 +10,7 @@ const ACTIONS = ['acknowledge', 'silence'].map((action) => ({ action, title: tex
 self.addEventListener('install', () => self.skipWaiting());
 
 self.addEventListener('push', (event) => {
-  const { title, text, tag, isFiring, receiver, token } = event.data.json();
+  const { title, text, tag, isFiring, page, receiver, token } = event.data.json();
   event.waitUntil(
     self.registration.showNotification(title, {
       body: text,
@@ -19,7 +19,7 @@ self.addEventListener('push', (event) => {
       renotify: isFiring,
       requireInteraction: token !== undefined,
       actions: token === undefined ? [] : ACTIONS,
-      data: { receiver, token },
+      data: { page, receiver, token },
     }),
   );
 });
@@ -42,10 +42,10 @@ const respond = (action, { receiver, token }) =>
 
 /** If a button fails, the page of the link says why. */
 const follow = async ({ action, notification }) => {
-  const { token } = notification.data;
+  const { page = 'alerts', token } = notification.data;
   notification.close();
   if (action !== '' && (await respond(action, notification.data))) return;
-  await self.clients.openWindow(token === undefined ? 'alerts' : `respond/${token}`);
+  await self.clients.openWindow(token === undefined ? page : `respond/${token}`);
 };
 
 self.addEventListener('notificationclick', (event) => event.waitUntil(follow(event)));

@@ -202,7 +202,7 @@ export const checkTargets = async (
 const addressOf = (name: string, { kind, settings }: Integration): string => {
   const request = receiverTypeOf(kind).request(
     settings,
-    testMessage(name, 'doctor', Date.now(), 'http://localhost'),
+    testMessage({ name }, 'doctor', Date.now(), 'http://localhost').message,
     Date.now(),
   );
   return 'mail' in request ? `smtp://${request.smarthost}` : request.url;

@@ -10,9 +10,9 @@ import { Button } from '#components/marks/button.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useJson } from '#components/shell/read.ts';
-import { LangProvider, useText, useTranslations } from '#components/translations.tsx';
+import { LangProvider, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
-import type { AlertDto } from '#lib/alerting/api/schema.ts';
+import type { LinkedAlertsDto } from '#lib/alerting/api/schema.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -21,29 +21,51 @@ const SILENCED_MS = 2 * 3_600_000;
 
 type Action = 'acknowledge' | 'silence';
 
-const AlertList = ({ alerts }: { alerts: readonly (AlertDto & { where: string })[] }) => {
+type Topic = LinkedAlertsDto['topics'][number];
+
+const Links = ({ topic: { url, isIncident, runbook } }: { topic: Topic }) => {
   const t = useTranslations();
-  const write = useText();
   return (
-    <ul>
-      {alerts.map((alert) => (
-        <li key={alert.id} className="grid gap-0.5 border-b border-line py-2">
-          <span className="flex flex-wrap items-center gap-x-3">
-            <AlertMark alert={alert} />
-            <b>{alert.rule}</b>
-            <span className="text-ink-2">{alert.where}</span>
-          </span>
-          {alert.annotations.summary !== undefined && <span>{alert.annotations.summary}</span>}
-          <span>
-            <Runbook annotations={alert.annotations} name={alert.labels.alertname} />
-          </span>
-          <span className="text-12 text-ink-3">
-            {write(alert.explain)}{' '}
-            {alert.acknowledgement !== null && t('alerts.acknowledged-by', { by: alert.acknowledgement.by })}
-          </span>
-        </li>
+    <span className="flex flex-wrap gap-2">
+      {/^https?:\/\//i.test(url) && (
+        <a href={url} className="btn">
+          {t('notice.open', { isIncident: isIncident ? 'yes' : 'no' })}
+        </a>
+      )}
+      <Runbook annotations={runbook === null ? {} : { runbook_url: runbook }} />
+    </span>
+  );
+};
+
+/** @param Title the first one heads the page */
+const TopicText = ({ topic, Title }: { topic: Topic; Title: 'h1' | 'h2' }) => {
+  const t = useTranslations();
+  const { severity, title, details, cause, next } = topic;
+  return (
+    <section className="grid gap-2 border-b border-line pb-4 wrap-anywhere">
+      <AlertMark alert={{ state: 'firing', severity }} />
+      <Title className={Title === 'h1' ? 'verdict' : 'font-semibold'}>{title}</Title>
+      {details.map((text) => (
+        <p key={text} className="text-ink-2">
+          {text}
+        </p>
       ))}
-    </ul>
+      {(
+        [
+          ['notice.cause', cause],
+          ['notice.next', next],
+        ] as const
+      ).map(
+        ([label, text]) =>
+          text !== null && (
+            <p key={label}>
+              <span className="text-ink-3">{t(label)}</span>
+              {text}
+            </p>
+          ),
+      )}
+      <Links topic={topic} />
+    </section>
   );
 };
 
@@ -71,17 +93,21 @@ const Responses = ({ token }: { token: string }) => {
   };
   if (error !== undefined) return <Failure message={messageOf(error)} />;
   if (data === undefined) return <div className="skeleton h-40" role="status" aria-label={t('ui.loading')} />;
-  const { alerts } = data;
+  const { alerts, topics } = data;
+  const by = [...new Set(alerts.flatMap(({ acknowledgement }) => acknowledgement?.by ?? []))].join(', ');
   return (
     <>
-      <h1 className="verdict" aria-live="polite">
-        {done !== null
-          ? t(`respond.done.${done}`)
-          : alerts.length === 0
-            ? t('respond.none')
-            : t('respond.title', { count: alerts.length })}
-      </h1>
-      <AlertList alerts={alerts} />
+      {topics.length === 0 && <h1 className="verdict">{t('respond.none')}</h1>}
+      {topics.map((topic, i) => (
+        <TopicText key={i} topic={topic} Title={i === 0 ? 'h1' : 'h2'} />
+      ))}
+      <p role="status" className="text-ink-2 empty:hidden">
+        {done !== null && <b className="block text-ink">{t(`respond.done.${done}`)}</b>}
+        {alerts.length > 0 &&
+          [[...new Set(alerts.map(({ rule }) => rule))].join(', '), by && t('alerts.acknowledged-by', { by })]
+            .filter(Boolean)
+            .join(' · ')}
+      </p>
       {done === null && alerts.length > 0 && (
         <form
           ref={form}

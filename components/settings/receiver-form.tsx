@@ -4,7 +4,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { Failure } from '#components/shell/failure.tsx';
-import { useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations } from '#components/translations.tsx';
 import type {
   ReceiverDraftDto,
   ReceiverDto,
@@ -12,6 +12,8 @@ import type {
   ReceiverPreviewDto,
   ReceiverTestDto,
 } from '#lib/alerting/receivers/api/schema.ts';
+import { LANG_NAMES, LANGS } from '#lib/messages/lang.ts';
+import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { formatDuration } from '#lib/model/time.ts';
@@ -35,12 +37,13 @@ interface Fields {
   readonly repeatInterval: string;
   readonly escalateAfter: string;
   readonly sendResolved: boolean;
+  readonly language: Lang;
 }
 
 /** The settings of this type come from the browser. */
 const PUSH = 'webpush';
 
-const NEW: Fields = {
+const NEW: Omit<Fields, 'language'> = {
   name: '',
   settings: {},
   matchers: '',
@@ -71,6 +74,7 @@ const fieldsOf = (receiver: ReceiverDto, form: ReceiverFormDto | undefined): Fie
   repeatInterval: formatDuration(receiver.repeatIntervalMs),
   escalateAfter: formatDuration(receiver.escalateAfterMs),
   sendResolved: receiver.sendResolved,
+  language: receiver.language,
 });
 
 const list = (text: string, separator: RegExp): string[] =>
@@ -100,6 +104,7 @@ const draftOf = (fields: Fields, form: ReceiverFormDto | undefined): ReceiverDra
   repeatIntervalMs: parseSpan(fields.repeatInterval) ?? 0,
   escalateAfterMs: parseSpan(fields.escalateAfter) ?? 0,
   sendResolved: fields.sendResolved,
+  language: fields.language,
 });
 
 const isValidSetting = (text: string, { input, isRequired }: ReceiverFormDto['fields'][number]): boolean =>
@@ -137,10 +142,10 @@ const useFields = (stored: Fields) => {
     fields,
     setSettings: (part: Fields['settings']): void =>
       setFields((before) => ({ ...before, settings: { ...before.settings, ...part } })),
-    text: (name: 'name' | 'matchers' | 'groupBy' | (typeof SPANS)[number][0]) => ({
+    text: (name: 'name' | 'matchers' | 'groupBy' | 'language' | (typeof SPANS)[number][0]) => ({
       name,
       value: fields[name],
-      onChange: ({ target }: React.ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
+      onChange: ({ target }: React.ChangeEvent<HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement>) =>
         change({ [name]: target.value }),
     }),
     checkbox: (name: 'byIncident' | 'sendResolved') => ({
@@ -182,7 +187,8 @@ export const ReceiverForm = ({
   const t = useTranslations();
   const [kind, setKind] = useState(receiver?.kind ?? forms[0]?.kind);
   const form = forms.find((each) => each.kind === kind);
-  const stored = receiver === null ? NEW : fieldsOf(receiver, form);
+  const language = useLang();
+  const stored = receiver === null ? { ...NEW, language } : fieldsOf(receiver, form);
   const element = useRef<HTMLFormElement>(null);
   const { fields, setSettings, text, checkbox } = useFields(stored);
   const [isSubmitted, setSubmitted] = useState(false);
@@ -280,6 +286,15 @@ export const ReceiverForm = ({
             <input className="field font-mono" aria-invalid={invalid(name)} {...text(name)} />
           </Field>
         ))}
+        <Field label={t('ui.receiver.language')}>
+          <select className="field" {...text('language')}>
+            {LANGS.map((each) => (
+              <option key={each} value={each}>
+                {LANG_NAMES[each]}
+              </option>
+            ))}
+          </select>
+        </Field>
       </div>
       <div>
         <label className="flex items-center gap-2">

@@ -2,6 +2,7 @@ import { Languages, Moon } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 
 import { Button } from '#components/marks/button.tsx';
+import { LANG_NAMES } from '#lib/messages/lang.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 
 import { rememberLang, toggleTheme } from './preferences.ts';
@@ -24,14 +25,14 @@ export const LanguageButton = () => {
   return (
     <Button
       className="ghost"
-      aria-label={`${t('ui.language')}: ${lang === 'en' ? '中文' : 'English'}`}
+      aria-label={`${t('ui.language')}: ${LANG_NAMES[lang === 'en' ? 'zh' : 'en']}`}
       onClick={() => {
         rememberLang(lang === 'en' ? 'zh' : 'en');
         router.refresh();
       }}
     >
       <Languages size={16} strokeWidth={1.5} aria-hidden="true" />
-      {lang === 'en' ? '中文' : 'English'}
+      {LANG_NAMES[lang === 'en' ? 'zh' : 'en']}
     </Button>
   );
 };

@@ -93,6 +93,11 @@ const SEVERAL = new Set([
   'incidents.cut',
   'incidents.events-cut',
   'incident.place',
+  'notice.all-up',
+  'notice.recovered',
+  'past.address',
+  'summary.address',
+  'summary.storm',
   'ui.heading.all-agree',
   'verdict.place-gone',
 ]);

@@ -19,8 +19,9 @@ const formatOf = (
   lang: Lang,
   date: keyof typeof DATES,
   timeZone: string | undefined,
+  namesZone: boolean,
 ): Intl.DateTimeFormat => {
-  const key = `${lang} ${date} ${timeZone}`;
+  const key = `${lang} ${date} ${timeZone} ${namesZone}`;
   const known = formats.get(key);
   if (known !== undefined) return known;
   const format = new Intl.DateTimeFormat(localeOf(lang), {
@@ -30,6 +31,7 @@ const formatOf = (
     hourCycle: 'h23',
     timeZone,
     ...DATES[date],
+    ...(namesZone && { timeZoneName: 'short' }),
   });
   formats.set(key, format);
   return format;
@@ -52,6 +54,12 @@ const dateFor = (at: Date, today: Date, timeZone: string | undefined): keyof typ
  * `14:32:07`, with as much of the date as isn't obvious `today`.
  * @param today absent: no day is shown
  * @param timeZone absent: that of the process or browser
+ * @param namesZone whether the name of the zone follows
  */
-export const writeInstant = (at: Date, lang: Lang, today = at, timeZone?: string): string =>
-  formatOf(lang, dateFor(at, today, timeZone), timeZone).format(at);
+export const writeInstant = (
+  at: Date,
+  lang: Lang,
+  today = at,
+  timeZone?: string,
+  namesZone = false,
+): string => formatOf(lang, dateFor(at, today, timeZone), timeZone, namesZone).format(at);

@@ -6,3 +6,6 @@ const LOCALES: Readonly<Record<Lang, string>> = { en: 'en-GB', zh: 'zh-CN' };
 
 /** The BCP 47 tag of a language, for dates and for the `lang` attribute. */
 export const localeOf = (lang: Lang): string => LOCALES[lang];
+
+/** What each language calls itself. */
+export const LANG_NAMES: Readonly<Record<Lang, string>> = { en: 'English', zh: '中文' };

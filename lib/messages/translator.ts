@@ -34,10 +34,13 @@ const instantOf = (
   lang: Lang,
   today: Date | undefined,
   timeZone: string | undefined,
+  namesZone: boolean,
 ): string => {
   const at = new Date(text);
   // Some callers pass a time that is already written, and `Date` would take `3 Jan, 12:00` for one of 2001.
-  return !/^\d{4}-/.test(text) || Number.isNaN(at.getTime()) ? text : writeInstant(at, lang, today, timeZone);
+  return !/^\d{4}-/.test(text) || Number.isNaN(at.getTime())
+    ? text
+    : writeInstant(at, lang, today, timeZone, namesZone);
 };
 
 /** Names come from outside. An unknown value is shown as a question mark, never as a zero or an empty text. */
@@ -57,12 +60,14 @@ const IN_BRACKETS = new RegExp(` \\(${NO_TERM}\\)|（${NO_TERM}）`, 'g');
 /**
  * @param today the reader's current day: times on other days include the day; absent: no day is shown
  * @param timeZone absent: that of the process or browser
+ * @param namesZone whether times are followed by their zone
  */
 export const createTranslator = (
   lang: Lang,
   catalog: Catalog,
   today?: Date,
   timeZone?: string,
+  namesZone = false,
 ): Translate => {
   const ofNumber =
     (write: (value: number) => string) =>
@@ -93,7 +98,7 @@ export const createTranslator = (
       duration: ofNumber((ms) => writeSpan(ms, lang)),
       decimal: ofNumber((value) => value.toFixed(1)),
       quantity: ofNumber((value) => value.toLocaleString('en')),
-      instant: (value: unknown) => instantOf(String(value), lang, day, timeZone),
+      instant: (value: unknown) => instantOf(String(value), lang, day, timeZone, namesZone),
       term: (value: unknown) => (value === '?' ? NO_TERM : termText(value)),
       bytes: ofNumber(bytesText),
       resource: (value: unknown) => {

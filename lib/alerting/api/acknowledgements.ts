@@ -11,10 +11,11 @@ import { matchersFor } from '#lib/model/alerts/silence-matchers.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { namesBy } from '#lib/model/titles.ts';
 
+import { severityOf } from '../rules/severity-label.ts';
 import { endOf } from '../silences/api/silences.ts';
 import { silenceMatchers } from '../silences/silence.ts';
 import { readAlerts } from './alerts.ts';
-import type { AcknowledgeRequestSchema, AlertDto, ResponseRequestSchema } from './schema.ts';
+import type { AcknowledgeRequestSchema, LinkedAlertsDto, ResponseRequestSchema } from './schema.ts';
 import { live } from './services.ts';
 
 const untilOf = ({
@@ -31,19 +32,29 @@ export const acknowledge = ({
   live().alerts.acknowledge({ alerts, by, until: untilOf(span), actor: by ?? actor() });
 
 /** The alerts of a message that still fire, for the link in it. Its token is the only permission that is needed. */
-export const readLinkedAlerts = async (
-  token: string,
-  lang: Lang,
-): Promise<{ alerts: (AlertDto & { where: string })[] }> => {
+export const readLinkedAlerts = async (token: string, lang: Lang): Promise<LinkedAlertsDto> => {
   const ids = new Set(await live().alerts.linked(token));
   const none = { at: null, state: null, cluster: null, incident: null, cursor: null };
   const { alerts } = await readAlerts({ ...none, lang, limit: ids.size }, ids);
+  const { topics } = await live().alerts.noticeOn([...ids], lang);
   const nameOf = namesBy(live().naming().titles);
   return {
     alerts: alerts.map((alert) => ({
       ...alert,
       where: nameOf('subject', alert.subject ?? ''),
     })),
+    topics: topics.map(
+      ({ severity, title, details, cause = null, next = null, url, isIncident, runbook = null }) => ({
+        severity: severityOf({ severity }),
+        title,
+        details: [...details],
+        cause,
+        next,
+        url,
+        isIncident,
+        runbook,
+      }),
+    ),
   };
 };
 

@@ -118,7 +118,22 @@ export type AlertNotificationsDto = z.infer<typeof AlertNotificationsSchema>;
 export const LinkedAlertsSchema = z.object({
   /** `where` is what people call its subject. */
   alerts: z.array(AlertSchema.extend({ where: z.string() })),
+  /** What a message would say of them now, the worst first. */
+  topics: z.array(
+    z.object({
+      severity: z.enum(['critical', 'warning', 'info']),
+      title: z.string(),
+      details: z.array(z.string()),
+      cause: z.string().nullable(),
+      next: z.string().nullable(),
+      /** The page of its incident or subject; empty: Quorate doesn't know its own address. */
+      url: z.string(),
+      isIncident: z.boolean(),
+      runbook: z.string().nullable(),
+    }),
+  ),
 });
+export type LinkedAlertsDto = z.infer<typeof LinkedAlertsSchema>;
 /** What the reader of a message does about its alerts. A silence needs an end. */
 export const ResponseRequestSchema = z.object({
   action: z.enum(['acknowledge', 'silence']),

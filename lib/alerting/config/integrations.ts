@@ -22,6 +22,8 @@ interface NotifyDefaults {
   readonly files: readonly string[];
   readonly http: Connection;
   readonly mail: Connection;
+  /** They are from an `alertmanager.yml`. */
+  readonly isImported: boolean;
 }
 
 /** The default time limit for sending a message. Alertmanager uses the group interval. */
@@ -41,13 +43,18 @@ const GLOBALS: ReadonlySet<string> = new Set([
 const FOREIGN_GLOBAL = /^(?:jira|slack_app|wechat)_/;
 
 /** Reads `global` and `templates`, and warns about keys that no receiver type uses. */
-export const notifyDefaults = ({ global, templates }: NotifyKeys, reading: NotifyReading): NotifyDefaults => {
+export const notifyDefaults = (
+  { global, templates }: NotifyKeys,
+  reading: NotifyReading,
+  isImported: boolean,
+): NotifyDefaults => {
   const unused = Object.keys(global).filter((name) => !GLOBALS.has(name));
   for (const name of unused)
     if (FOREIGN_GLOBAL.test(name)) warnOfUnused(global, [name], GLOBAL, reading.warn);
     else reading.fault([...GLOBAL, name], `unknown key ${name} in global; remove it or correct the spelling`);
   return {
     global,
+    isImported,
     files: templateFiles(templates, reading),
     http: httpConnection(global.http_config, [...GLOBAL, 'http_config'], reading),
     mail: mailConnection(global.smtp_tls_config, GLOBAL, reading),
@@ -135,6 +142,13 @@ const connectionOf = (
   };
 };
 
+/** The settings of mail and chats that replace Quorate's texts. */
+const TEXTS = ['title', 'text', 'message_text', 'html', 'headers'];
+
+/** Alertmanager tells mail and some chats of no end by default. A text that was written for that may read like a new alarm. */
+const hasOurTexts = (entry: IntegrationKeys, { isImported }: NotifyDefaults): boolean =>
+  !isImported && !TEXTS.some((name) => name in entry);
+
 /** Null: the entry can't be used, which is reported. */
 const integrationOf = (
   type: ReceiverType,
@@ -161,7 +175,8 @@ const integrationOf = (
     if (name in settings) warnOfUnknown(settings[name], parsed.data[name], [...at, name], warn);
     else warn([...at, name], `${name} has no effect with the other settings of this entry`);
   const { files } = defaults;
-  checkTemplates(type, { settings: parsed.data, sendResolved: entry.send_resolved }, at, files, reading);
+  const sendResolved = entry.send_resolved ?? (type.config.sendResolved || hasOurTexts(entry, defaults));
+  checkTemplates(type, { settings: parsed.data, sendResolved }, at, files, reading);
   for (const { name, input } of type.fields)
     if (input === 'url' || input === 'host')
       connects(
@@ -171,7 +186,7 @@ const integrationOf = (
   return {
     kind: type.kind,
     settings: files.length === 0 ? parsed.data : { ...parsed.data, templateFiles: files },
-    sendResolved: entry.send_resolved,
+    sendResolved,
     maxAlerts: entry.max_alerts,
     ...connectionOf(type, entry, at, defaults, reading),
     timeoutMs: entry.timeout === 0 ? SEND_TIMEOUT_MS : entry.timeout,

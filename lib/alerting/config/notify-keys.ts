@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { LANGS } from '#lib/messages/lang.ts';
 import { httpKeys } from '#lib/config/http-keys.ts';
 import { positiveWait, wait } from '#lib/model/alerts/wait.ts';
 import { duration } from '#lib/model/yaml/duration-schema.ts';
@@ -55,7 +56,7 @@ const httpShape = z.strictObject({ ...httpKeys, ...inertKeys(['enable_http2']) }
 /** An entry of `webhook_configs`, `slack_configs` and so on. */
 const integrationShape = (type: ReceiverType) =>
   z.strictObject({
-    send_resolved: flag.default(type.config.sendResolved),
+    send_resolved: flag.optional(),
     max_alerts: numeric(z.int().min(0)).default(0),
     timeout: duration.default(0),
     http_config: httpShape.optional(),
@@ -77,6 +78,8 @@ const integrationLists = Object.fromEntries(
 
 const receiverShape = z.strictObject({
   name: z.string().min(1),
+  /** Not in Alertmanager: the language of the texts that Quorate writes. */
+  language: z.enum(LANGS).optional(),
   ...integrationLists,
   ...inertKeys([...UNSUPPORTED_TYPES, 'labels']),
 });

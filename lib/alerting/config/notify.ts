@@ -251,10 +251,12 @@ export const notifyConfig = (keys: NotifyKeys, reading: NotifyReading, isImporte
   keys.inhibit_rules.forEach((rule, index) =>
     warnOfUnused(rule, ['name'], ['notify', 'inhibit_rules', index], warn),
   );
-  const defaults = notifyDefaults(keys, reading);
+  const defaults = notifyDefaults(keys, reading, isImported);
   const receivers = keys.receivers.map((receiver, index): Receiver => ({
     id: fileReceiverId(receiver.name),
     name: receiver.name,
+    ...(receiver.language && { lang: receiver.language }),
+    ...(isImported && { isImported }),
     ...integrationsOf(receiver, ['notify', 'receivers', index], defaults, reading),
   }));
   checkRoutes(route, receivers, root, reading);

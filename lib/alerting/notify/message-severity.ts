@@ -7,8 +7,11 @@ const ORDER = ['info', 'warning', 'error', 'critical'] as const;
 
 export type MessageSeverity = (typeof ORDER)[number];
 
-export const severityRank = ({ labels }: { readonly labels: Labels }): number =>
-  ORDER.indexOf(namedSeverityOf(labels) ?? 'error');
+export const alertSeverity = ({ labels }: { readonly labels: Labels }): MessageSeverity =>
+  namedSeverityOf(labels) ?? 'error';
+
+export const severityRank = (alert: { readonly labels: Labels }): number =>
+  ORDER.indexOf(alertSeverity(alert));
 
 /** The severity of a message: the highest of its firing alerts, or of all if none fires. */
 export const messageSeverity = ({

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
-import { titleOf } from '../receivers/text.ts';
+import { importedTitle } from '../receivers/imported-title.ts';
 import { alertmanagerFingerprint } from './fingerprint.ts';
 import { MatcherError, matchersText, matchesAll, parseMatchers } from './matcher.ts';
 import type { NotificationLogEntry } from './notification-log.ts';
@@ -252,6 +252,6 @@ test('a message that has no room for all alerts never says that they are resolve
     [status, ...kept.map(({ labels }) => labels.alertname)].join(' ');
   assert.equal(named(messageOf(1)), 'firing C');
   assert.equal(named(messageOf(3)), 'firing A B C');
-  assert.equal(titleOf(messageOf(1)), '[FIRING:1+] C');
-  assert.equal(titleOf(messageOf(0)), '[FIRING:2] A, B, C and 1 more');
+  assert.equal(importedTitle(messageOf(1)), '[FIRING:1+] C');
+  assert.equal(importedTitle(messageOf(0)), '[FIRING:2] A, B, C and 1 more');
 });

@@ -1,3 +1,4 @@
+import type { Lang } from '#lib/messages/lang.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { AlertContext } from '#lib/model/alerts/alert-matching.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -29,6 +30,10 @@ export interface Receiver {
   readonly id: string;
   readonly name: string;
   readonly integrations: readonly Integration[];
+  /** Of its default texts; absent: English. */
+  readonly lang?: Lang;
+  /** It is from an `alertmanager.yml`. */
+  readonly isImported?: true;
   /** The lists of the configuration file with entries that can't be used, such as `sns_configs`; absent: none. */
   readonly leftOut?: readonly string[];
 }

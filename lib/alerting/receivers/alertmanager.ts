@@ -24,7 +24,7 @@ export const alertmanager = defineReceiverType({
     },
   ],
   config: { key: 'alertmanager_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: ({ url }, { alerts, acknowledgeURL, acknowledgeToken }) => {
+  request: ({ url }, { message: { alerts, acknowledgeURL, acknowledgeToken } }) => {
     const isTest = (acknowledgeURL ?? acknowledgeToken) === undefined;
     const bodyAt = (at: Ms): object =>
       alerts.map(({ status, labels, annotations, startsAt, endsAt, generatorURL }) => ({

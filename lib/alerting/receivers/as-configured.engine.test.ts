@@ -176,11 +176,11 @@ test('the query of an address stays', async () => {
 test('Telegram: markup that is too long or refused gives way to the default text', async (t) => {
   const message = '{{ range .Alerts }}<b>Disk of {{ .Labels.instance }}</b>{{ end }}';
   const entry = { api_url: http, bot_token: '1:A', chat_id: 1, message };
-  assert.match(String((await send('telegram', entry, flood('x'))).body.text), /^<b>\[FIRING:500\]/);
+  assert.match(String((await send('telegram', entry, flood('x'))).body.text), /^<b>🔴 Critical: x/);
   const vendor = await startVendor(t, { status: 400, body: 'can’t parse entities' });
   await vendor.send('telegram', { ...entry, api_url: vendor.url });
   assert.deepEqual(
-    vendor.requests.map(({ body }) => JSON.stringify(body).includes('FIRING')),
+    vendor.requests.map(({ body }) => JSON.stringify(body).includes('Critical')),
     [false, true],
   );
 });
@@ -213,7 +213,10 @@ test('a preview shows no secret of the file', () => {
     ['webhook', { url: http, payload: '{"token": "hush", "status": "{{ .Status }}"}' }],
     ['ntfy', { url: `${http}/ops?auth=hush` }],
   ] as const)
-    assert.doesNotMatch(JSON.stringify(previewOf('ops', integrationOf(type, entry), 0, http)), /hush/);
+    assert.doesNotMatch(
+      JSON.stringify(previewOf({ name: 'ops' }, integrationOf(type, entry), 0, http)),
+      /hush/,
+    );
 });
 
 test('VictorOps: an unknown message type pages, and the end recovers the same entity', async () => {

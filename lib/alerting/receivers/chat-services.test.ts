@@ -4,13 +4,10 @@ import { test } from 'node:test';
 
 import { resolved, startVendor } from './testdata/vendor.ts';
 
-const TITLE = '[FIRING:2] NodeDown, DiskFull';
-const NODE_URL = 'https://monitor.example/rules/NodeDown';
-const DISK_URL = 'https://monitor.example/rules/DiskFull';
-const LINKS = [
-  `[kv-1 is down \\<1 min & counting](${NODE_URL})`,
-  `[Disk \\*full\\* on \\[kv-2\\]](${DISK_URL})`,
-];
+const TITLE = '🔴 Critical: kv-1 is down <1 min & counting (+1 more)';
+const PAGE = 'https://monitor.example/alerts';
+const SECOND = '🔴 Critical: Disk *full* on [kv-2]';
+const LINKS = ['🔴 Critical: Disk \\*full\\* on \\[kv-2\\]', `[Details](${PAGE})`];
 
 /** The requests as the documentation of each service describes them. */
 const CASES: readonly (readonly [kind: string, settings: object, answer: string, body: object])[] = [
@@ -20,7 +17,7 @@ const CASES: readonly (readonly [kind: string, settings: object, answer: string,
     'ok',
     {
       channel: 'ops',
-      text: `**[\\[FIRING:2\\] NodeDown, DiskFull](https://monitor.example/alerts)**\n- ${LINKS.join('\n- ')}`,
+      text: `**[🔴 Critical: kv-1 is down \\<1 min & counting \\(+1 more\\)](${PAGE})**\n- ${LINKS.join('\n- ')}`,
     },
   ],
   [
@@ -28,7 +25,7 @@ const CASES: readonly (readonly [kind: string, settings: object, answer: string,
     { webhook_url: '' },
     '{}',
     {
-      text: `*${TITLE}*\n<${NODE_URL}|kv-1 is down  1 min & counting>\n<${DISK_URL}|Disk *full* on [kv-2]>`,
+      text: `*${TITLE.replace('<', ' ')}*\n${SECOND}\n<${PAGE}|Details>`,
     },
   ],
   [
@@ -56,10 +53,7 @@ const CASES: readonly (readonly [kind: string, settings: object, answer: string,
         post: {
           zh_cn: {
             title: `Quorate ${TITLE}`,
-            content: [
-              [{ tag: 'a', text: 'kv-1 is down <1 min & counting', href: NODE_URL }],
-              [{ tag: 'a', text: 'Disk *full* on [kv-2]', href: DISK_URL }],
-            ],
+            content: [[{ tag: 'text', text: SECOND }], [{ tag: 'a', text: 'Details', href: PAGE }]],
           },
         },
       },
@@ -134,7 +128,7 @@ test('opsgenie: a group of alerts is one alert, which ends with them', async (t)
   const made = await vendor.send('opsgenie', settings);
   assert.deepEqual([made.path, made.headers?.authorization], ['/v2/alerts', 'GenieKey k']);
   assert.partialDeepStrictEqual(made.body, {
-    message: TITLE,
+    message: TITLE.replace('🔴 ', ''),
     priority: 'P1',
     tags: ['db', 'night'],
     details: { severity: 'critical' },

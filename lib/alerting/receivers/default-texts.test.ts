@@ -3,12 +3,16 @@ import { test } from 'node:test';
 
 import fc from 'fast-check';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
+import { noticeIn } from '../notice/notice.ts';
 import { mayRepeat } from '../notify/payload.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
+import { importedTitle } from './imported-title.ts';
 import { MARKDOWN } from './markup.ts';
 import { RECEIVER_TYPES, receiverTypeOf } from './registry.ts';
 import { firing, flood, resolved } from './testdata/vendor.ts';
-import { plainLines, shorten, titleOf } from './text.ts';
+import { textsOf } from './text.ts';
 
 /** Settings of each type that are valid. */
 const SETTINGS: Readonly<Record<string, object>> = {
@@ -159,15 +163,15 @@ test('no message is longer than its service accepts, however many alerts there a
   );
 });
 
-test('every type of receiver names the alerts that fire, and says when they are over', () => {
+test('every type of receiver says what fires, and says when they are over', () => {
   assert.deepEqual(
     Object.keys(SETTINGS),
     RECEIVER_TYPES.map(({ kind }) => kind),
   );
   for (const { kind } of RECEIVER_TYPES) {
     const sent = JSON.stringify(requestOf(kind, firing));
-    assert.match(sent, /NodeDown/, kind);
-    assert.match(sent, /DiskFull/, kind);
+    assert.match(sent, /kv-1 is down/, kind);
+    assert.match(sent, /Disk .*full/, kind);
     if (kind !== 'opsgenie' && kind !== 'alertmanager')
       assert.match(JSON.stringify(requestOf(kind, resolved)), /resolve/i, kind);
   }
@@ -191,11 +195,11 @@ test('an alert of another program that has no page of its own links to the alert
   const message = { ...firing, alerts: [alertOf('Backup', 'Backup failed', '')] };
   const url = 'https://monitor.example/alerts';
   const expected: Readonly<Record<string, string>> = {
-    slack: `<${url}|Backup failed>`,
-    googlechat: `<${url}|Backup failed>`,
-    discord: `Backup failed [Details](${url})`,
-    telegram: `<a href="${url}">Backup failed</a>`,
-    pagerduty: `Backup failed ${url}`,
+    slack: `<${url}|Details>`,
+    googlechat: `<${url}|Details>`,
+    discord: `[Details](${url})`,
+    telegram: `<a href="${url}">Details</a>`,
+    pagerduty: `Details ${url}`,
   };
   for (const [kind, line] of Object.entries(expected))
     assert.ok(JSON.stringify(requestOf(kind, message)).includes(JSON.stringify(line).slice(1, -1)), kind);
@@ -209,17 +213,18 @@ test('Feishu: the line that counts the other alerts is no link', () => {
   const hrefs = textsIn(body, 'href');
   const lines = textsIn(body, 'text');
   assert.equal(lines.length, hrefs.length + 1);
-  assert.equal(lines.at(-1), `… and ${407 - hrefs.length} more`);
+  assert.equal(lines.at(-2), `… and ${407 - hrefs.length} more`);
   assert.deepEqual(
     hrefs,
-    hrefs.map((_, i) => `http://h.example/${i}`),
+    hrefs.map((_, i) => `http://h.example/${(i + 1) % hrefs.length}`),
   );
 });
 
 test('an alert is described by its summary, its description or its labels, and says if it is over', () => {
   const of = (annotations: Record<string, string>, status: 'firing' | 'resolved' = 'firing') => ({
     ...alertOf('A', '', 'u'),
-    labels: { alertname: 'A', node: 'n1' },
+    labels: { alertname: 'A', node: 'n1', job: 'j' },
+    endsAt: '2026-03-01T10:01:00.000Z',
     annotations,
     status,
   });
@@ -229,15 +234,21 @@ test('an alert is described by its summary, its description or its labels, and s
     of({}),
     of({}, 'resolved'),
   ];
-  assert.deepEqual(plainLines({ ...firing, alerts }, 1000), [
-    's · node n1 · d',
-    'd · node n1',
-    'alertname=A, node=n1',
-    'Resolved: alertname=A, node=n1',
-  ]);
+  const message = { ...firing, alerts };
+  const texts = textsOf(noticeIn(message), message);
+  assert.deepEqual(
+    [texts.title, ...texts.plain(1000).split('\n')],
+    [
+      '🔴 Alert: s (n1) (+2 more)',
+      'd',
+      '🔴 Alert: A (n1)',
+      '🔴 Alert: A (n1) · job=j',
+      '✅ Resolved after 1 min: A (n1)',
+    ],
+  );
 });
 
-test('a title names three kinds of alerts, and counts those that fire', () => {
+test('the title for an alertmanager.yml names three kinds of alerts, and counts those that fire', () => {
   const named = (...names: readonly string[]) => names.map((name) => alertOf(name, '', ''));
   const titles = [
     { alerts: named('A', 'A', 'B') },
@@ -246,7 +257,7 @@ test('a title names three kinds of alerts, and counts those that fire', () => {
     { alerts: named('A'), status: 'resolved' as const },
     { alerts: named('x'.repeat(500)) },
     { alerts: [{ ...alertOf('', '', ''), labels: {} }] },
-  ].map((part) => titleOf({ ...firing, ...part }));
+  ].map((part) => importedTitle({ ...firing, ...part }));
   assert.deepEqual(titles, [
     '[FIRING:3] A, B',
     '[FIRING:5] A, B, C and 2 more',
@@ -275,24 +286,33 @@ test('every type of receiver says where the worst alert is, why it fires and wha
     for (const { kind } of RECEIVER_TYPES) {
       const alerts = [...others, { ...alertOf('', '', url), labels, annotations }];
       const sent = JSON.stringify(requestOf(kind, { ...firing, alerts }));
-      for (const part of ['orders', 'db7', ...Object.values(annotations)])
+      for (const part of [
+        'orders',
+        'db7',
+        'A member is down',
+        annotations.description,
+        annotations.runbook_url,
+      ])
         assert.ok(sent.includes(part), `${kind}: ${part}`);
     }
   const alone = {
     ...firing,
-    alerts: [alertOf('NodeDown', '', '')],
+    alerts: [{ ...alertOf('NodeDown', '', ''), labels, annotations }],
     commonLabels: labels,
     commonAnnotations: annotations,
   };
   assert.deepEqual(textsIn(requestOf('pagerduty', alone), 'summary'), [
-    '[FIRING:1] NodeDown (orders, db7): A member is down.',
+    'Critical: A member is down (orders, db7)',
   ]);
 });
 
 test('Discord: the summary stands beside its link, and a URL in it stays whole', () => {
-  const alerts = [alertOf('A', 'Disk > 90% (db_1) http://h.example/a_b', 'http://h.example/r')];
+  const alerts = [
+    alertOf('A', 'First', ''),
+    alertOf('A', 'Disk > 90% (db_1) http://h.example/a_b', 'http://h.example/r'),
+  ];
   assert.deepEqual(textsIn(requestOf('discord', { ...firing, alerts }), 'description'), [
-    'Disk > 90% (db\\_1) http://h.example/a_b [Details](http://h.example/r)',
+    '🔴 Alert: Disk > 90% (db\\_1) http://h.example/a_b [→](http://h.example/r)\n[Details](https://monitor.example/alerts)',
   ]);
 });
 
@@ -301,4 +321,60 @@ test('every type says when a message may repeat, and only then', () => {
     assert.match(JSON.stringify(requestOf(kind, mayRepeat(firing))), /may repeat/, kind);
     assert.doesNotMatch(JSON.stringify(requestOf(kind, firing)), /may repeat/, kind);
   }
+});
+
+const requestWith = (kind: string, settings: object, severity: string, notice = {}) => {
+  const message = {
+    ...firing,
+    alerts: firing.alerts.slice(0, 1).map((alert) => ({ ...alert, labels: { ...alert.labels, severity } })),
+  };
+  const context = { notice: { ...noticeIn(message), ...notice } };
+  return JSON.stringify(
+    receiverTypeOf(kind).request({ ...SETTINGS[kind], ...settings }, message, 0, context),
+  );
+};
+
+test('a warning has another color or type than an outage', () => {
+  const marks = {
+    slack: /"color":"(.*?)"/,
+    discord: /"color":(\d+)/,
+    msteams: /"color":"(.*?)"/,
+    rocketchat: /"color":"(.*?)"/,
+    teamsconnector: /"themeColor":"(.*?)"/,
+    email: /border-top:4px solid (#\w+)/,
+    victorops: /"message_type":"(.*?)"/,
+    webpush: /"urgency":"(.*?)"/,
+  };
+  for (const [kind, mark] of Object.entries(marks)) {
+    const [critical, warning] = ['critical', 'warning'].map(
+      (each) => mark.exec(requestWith(kind, {}, each))?.[1],
+    );
+    assert.notEqual(critical ?? assert.fail(kind), warning ?? assert.fail(kind), kind);
+  }
+});
+
+test('with a title of the user, or one like Alertmanager’s, the text still says what happened', () => {
+  assert.match(
+    requestWith('slack', { title: 'Look' }, 'critical'),
+    /"title":"Look".*"text":"🔴 Critical: kv-1 is down/,
+  );
+  const imported = { isImported: true };
+  assert.match(
+    requestWith('slack', {}, 'critical', imported),
+    /"title":"\[FIRING:1\] NodeDown".*"text":"🔴 Critical: kv-1/,
+  );
+  assert.match(requestWith('victorops', {}, 'warning', imported), /"message_type":"CRITICAL"/);
+});
+
+test('what alerts say is text in a mail, and only web addresses become links', () => {
+  const alert = {
+    ...alertOf('A', '<img src=x>', 'javascript:alert(1)'),
+    annotations: { summary: '<img src=x>', description: '</p><script>', runbook_url: 'javascript:1' },
+  };
+  const [html = ''] = textsIn(
+    requestOf('email', { ...firing, receiver: '<b>', alerts: [alert, alert] }),
+    'html',
+  );
+  assert.match(html, /&lt;img src=x&gt;/);
+  assert.doesNotMatch(html, /<img|<script|<b>|javascript:/);
 });

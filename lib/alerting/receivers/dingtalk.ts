@@ -1,20 +1,18 @@
 import { z } from 'zod';
 
-import type { WebhookPayload } from '../notify/payload.ts';
 import { byErrorCode } from './error-code.ts';
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, titleOf } from './text.ts';
+import type { Texts } from './text.ts';
 
 const MAX_TEXT = 5000;
 
-const contentOf = (message: WebhookPayload): object => ({
-  title: titleOf(message),
+const contentOf = (texts: Texts): object => ({
+  title: texts.title,
   // A robot may require a keyword, and `Quorate` is a natural one.
-  text: [
-    `**Quorate ${titleOf(message)}**`,
-    ...alertLines(message, MAX_TEXT, MARKDOWN).map((text) => `- ${text}`),
-  ].join('\n'),
+  text: [`**Quorate ${texts.title}**`, ...texts.lines(MAX_TEXT, MARKDOWN).map((text) => `- ${text}`)].join(
+    '\n',
+  ),
 });
 
 /** A group robot of DingTalk, secured by a signature, a keyword or an address range (DingTalk documentation, "自定义机器人接入"). */
@@ -38,7 +36,7 @@ export const dingtalk = defineReceiverType({
   ],
   config: { key: 'dingtalk_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   rateLimits: [{ messages: 20, perMs: 60_000 }],
-  request: (settings, message) => ({
+  request: (settings, { texts }) => ({
     url: settings.url,
     ...(settings.secret === ''
       ? {}
@@ -50,11 +48,11 @@ export const dingtalk = defineReceiverType({
             return { url: url.href };
           },
         }),
-    body: { msgtype: 'markdown', markdown: contentOf(message) },
-    withButton: buttonFor(message, (actionURL) => ({
+    body: { msgtype: 'markdown', markdown: contentOf(texts) },
+    withButton: texts.button(({ text: title, url: actionURL }) => ({
       body: {
         msgtype: 'actionCard',
-        actionCard: { ...contentOf(message), btns: [{ title: ACKNOWLEDGE, actionURL }] },
+        actionCard: { ...contentOf(texts), btns: [{ title, actionURL }] },
       },
     })),
     rejectionIn: byErrorCode(

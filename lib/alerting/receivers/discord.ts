@@ -1,10 +1,12 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
 import { MARKDOWN } from './markup.ts';
 import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, template, withParameter } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts';
+import { COLORS } from './text.ts';
 
 /** Discord's limits for an embed, and for the text above it (Discord documentation, "Message"). */
 const MAX_TITLE = 256;
@@ -15,11 +17,8 @@ const MAX_USERNAME = 80;
 /** Discord shows the backslashes in the text of a link, and makes none of a text that contains a URL. */
 const MARKUP: Markup = {
   ...MARKDOWN,
-  summary: (text, url) => `${MARKDOWN.text(text)} ${MARKDOWN.link('Details', url)}`,
+  summary: (text, url) => `${MARKDOWN.text(text)} ${MARKDOWN.link('→', url)}`,
 };
-
-const RED = 0xd92d20;
-const GREEN = 0x16a34a;
 
 /** Two types of components, and a style of buttons (Discord documentation, "Component Reference"). */
 const ACTION_ROW = 1;
@@ -60,17 +59,16 @@ export const discord = defineReceiverType({
     },
   ],
   config: { key: 'discord_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message, write) => {
+  request: (settings, { texts, write }) => {
     const writeUpTo = (text: string, maxCharacters: number): string | undefined => {
       const written = write(text);
       return written === undefined ? undefined : shorten(written, maxCharacters);
     };
     const embed = {
-      title: writeUpTo(settings.title, MAX_TITLE) ?? shorten(titleOf(message), MAX_TITLE),
+      title: writeUpTo(settings.title, MAX_TITLE) ?? shorten(texts.title, MAX_TITLE),
       description:
-        writeUpTo(settings.message, MAX_DESCRIPTION) ??
-        alertLines(message, MAX_DESCRIPTION, MARKUP).join('\n'),
-      color: message.status === 'firing' ? RED : GREEN,
+        writeUpTo(settings.message, MAX_DESCRIPTION) ?? texts.lines(MAX_DESCRIPTION, MARKUP).join('\n'),
+      color: Number.parseInt(COLORS[texts.tone].slice(1), 16),
     };
     const body = {
       username: writeUpTo(settings.username, MAX_USERNAME),
@@ -81,16 +79,13 @@ export const discord = defineReceiverType({
     return {
       url: settings.webhook_url,
       body,
-      withButton: buttonFor(
-        message,
-        (url) => ({
+      withButton: texts.button(
+        ({ text: label, url }) => ({
           // Without it, Discord ignores the components of a webhook that belongs to no application.
           url: withParameter(settings.webhook_url, 'with_components', 'true'),
           body: {
             ...body,
-            components: [
-              { type: ACTION_ROW, components: [{ type: BUTTON, style: LINK, label: ACKNOWLEDGE, url }] },
-            ],
+            components: [{ type: ACTION_ROW, components: [{ type: BUTTON, style: LINK, label, url }] }],
           },
         }),
         settings.message,

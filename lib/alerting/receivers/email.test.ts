@@ -69,7 +69,7 @@ test('sends mail with a login, as text and HTML', async (t) => {
   assert.deepEqual(logins, ['u:p']);
   const [{ from, to, data } = assert.fail()] = messages;
   assert.deepEqual([from, to], ['quorate@example.com', ['a@example.com', 'b@example.com']]);
-  assert.match(data, /^Subject: \[FIRING:2\] NodeDown, DiskFull\r$/m);
+  assert.match(data, /^Subject: =\?UTF-8\?Q\?=F0=9F=94=B4_Critical=3A_kv-1_is_down/m);
   assert.match(data, /^X-Team: db\r$/m);
   assert.match(data, /^Message-ID: <k-1@quorate>\r$/m);
   assert.match(data, /kv-1 is down <1 min & counting/);

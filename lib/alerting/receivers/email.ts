@@ -1,14 +1,15 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { hashParts } from '#lib/model/alerts/fingerprint.ts';
 import { parseHostPort, toHostPort } from '#lib/model/targets/host-port.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { WebhookPayload } from '../notify/payload.ts';
-import { HTML, PLAIN } from './markup.ts';
+import { mailHtml } from './mail-html.ts';
+import { PLAIN } from './markup.ts';
 import { defineReceiverType, line, lineTemplate, template } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
 
 const MAX_SUBJECT = 200;
 const MAX_TEXT = 50_000;
@@ -99,7 +100,7 @@ export const email = defineReceiverType({
     secrets: ['auth_secret'],
     essential: ['to', 'from'],
   },
-  request: (settings, message, write, at) => {
+  request: (settings, { message, texts, write, at }) => {
     const { auth_username: name, auth_password: password, threading } = settings;
     const headers = Object.entries(settings.headers).map(
       ([key, text]) => [key, write(text)?.trim() ?? ''] as const,
@@ -122,14 +123,12 @@ export const email = defineReceiverType({
       mail: {
         from: header('from') || from,
         to: header('to') || to,
-        subject: shorten(header('subject') || titleOf(message), MAX_SUBJECT),
+        subject: shorten(header('subject') || texts.title, MAX_SUBJECT),
         ...(own.text || own.html
           ? own
           : {
-              text: alertLines(message, MAX_TEXT, PLAIN).join('\n\n'),
-              html: alertLines(message, MAX_TEXT, HTML)
-                .map((text) => `<p>${text}</p>`)
-                .join('\n'),
+              text: [texts.title, ...texts.lines(MAX_TEXT, PLAIN)].join('\n\n'),
+              html: mailHtml(texts, message.receiver),
             }),
         headers: {
           ...(threading?.enabled === true

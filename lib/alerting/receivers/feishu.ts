@@ -1,12 +1,11 @@
 import { z } from 'zod';
 
-import type { WebhookPayload } from '../notify/payload.ts';
 import { byErrorCode } from './error-code.ts';
 import { linkTarget } from './markup.ts';
 import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, line } from './receiver-type.ts';
 import type { HttpRequest } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, titleOf } from './text.ts';
+import type { Link, Texts } from './text.ts';
 
 /** A request may have 20 kB, and most characters have three bytes. */
 const MAX_TEXT = 4000;
@@ -30,12 +29,14 @@ const CARD: Markup = { text: cardText, link: (text, url) => `[${cardText(text)}]
 
 const plainText = (content: string): object => ({ tag: 'plain_text', content });
 
+const HEADERS = { critical: 'red', error: 'red', warning: 'orange', info: 'blue', over: 'green' };
+
 /** Only cards can have buttons (Feishu documentation, "消息卡片"). */
-const cardOf = (title: string, message: WebhookPayload, url: string): object => ({
-  header: { title: plainText(title), template: 'red' },
+const cardOf = (title: string, texts: Texts, { text, url }: Link): object => ({
+  header: { title: plainText(title), template: HEADERS[texts.tone] },
   elements: [
-    { tag: 'markdown', content: alertLines(message, MAX_TEXT, CARD).join('\n') },
-    { tag: 'action', actions: [{ tag: 'button', type: 'primary', text: plainText(ACKNOWLEDGE), url }] },
+    { tag: 'markdown', content: texts.lines(MAX_TEXT, CARD).join('\n') },
+    { tag: 'action', actions: [{ tag: 'button', type: 'primary', text: plainText(text), url }] },
   ],
 });
 
@@ -63,10 +64,10 @@ export const feishu = defineReceiverType({
     { messages: 100, perMs: 60_000 },
     { messages: 5, perMs: 1000 },
   ],
-  request: (settings, message) => {
-    const lines = alertLines(message, MAX_TEXT, POST);
+  request: (settings, { texts }) => {
+    const lines = texts.lines(MAX_TEXT, POST);
     const paragraphs = lines.map(paragraphOf);
-    const title = `Quorate ${titleOf(message)}`;
+    const title = `Quorate ${texts.title}`;
     const signed = (body: object): Pick<HttpRequest, 'body' | 'atSending'> => ({
       body,
       atSending: (at, hmac) => {
@@ -78,8 +79,8 @@ export const feishu = defineReceiverType({
     return {
       url: settings.url,
       ...signed({ msg_type: 'post', content: { post: { zh_cn: { title, content: paragraphs } } } }),
-      withButton: buttonFor(message, (url) =>
-        signed({ msg_type: 'interactive', card: cardOf(title, message, url) }),
+      withButton: texts.button((link) =>
+        signed({ msg_type: 'interactive', card: cardOf(title, texts, link) }),
       ),
       rejectionIn: byErrorCode(
         ['code', 'StatusCode'],

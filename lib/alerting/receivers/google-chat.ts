@@ -4,7 +4,7 @@ import { linkTarget } from './markup.ts';
 import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, line, withParameter } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, titleOf } from './text.ts';
+import type { Link } from './text.ts';
 
 /** The maximum size of a message is 32 kB. Longer texts are folded. */
 const MAX_TEXT = 4000;
@@ -14,8 +14,8 @@ const plain = (text: string): string => text.replace(/[<>|]/g, ' ');
 const MARKUP: Markup = { text: plain, link: (text, url) => `<${linkTarget(url)}|${plain(text)}>` };
 
 /** A card that has only a button. It is shown below the text. */
-const cardFor = (url: string): object => {
-  const buttons = [{ text: ACKNOWLEDGE, onClick: { openLink: { url } } }];
+const cardFor = ({ text, url }: Link): object => {
+  const buttons = [{ text, onClick: { openLink: { url } } }];
   return { cardId: 'respond', card: { sections: [{ widgets: [{ buttonList: { buttons } }] }] } };
 };
 
@@ -44,12 +44,12 @@ export const googleChat = defineReceiverType({
     },
   ],
   config: { key: 'googlechat_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message) => {
-    const text = [`*${plain(titleOf(message))}*`, ...alertLines(message, MAX_TEXT, MARKUP)].join('\n');
+  request: (settings, { texts }) => {
+    const text = [`*${plain(texts.title)}*`, ...texts.lines(MAX_TEXT, MARKUP)].join('\n');
     return {
       url: settings.webhook_url,
       body: { text },
-      withButton: buttonFor(message, (url) => ({ body: { text, cardsV2: [cardFor(url)] } })),
+      withButton: texts.button((link) => ({ body: { text, cardsV2: [cardFor(link)] } })),
       updates: UPDATES,
     };
   },

@@ -1,14 +1,12 @@
 import { z } from 'zod';
 
-import { messageSeverity } from '../notify/message-severity.ts';
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line, withPath } from './receiver-type.ts';
-import { alertLines, alertsLink, titleOf } from './text.ts';
 
 const MAX_TEXT = 4000;
 const DEFAULT = 4;
 /** From 8 on, a notification interrupts what the phone shows. */
-const PRIORITIES = { critical: 8, error: 8, warning: DEFAULT, info: DEFAULT };
+const PRIORITIES = { critical: 8, error: 8, warning: DEFAULT, info: DEFAULT, over: DEFAULT };
 
 /** Push notifications by Gotify (Gotify documentation, "Push messages" and "Message extras"). */
 export const gotify = defineReceiverType({
@@ -25,16 +23,16 @@ export const gotify = defineReceiverType({
     },
   ],
   config: { key: 'gotify_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message) => {
-    const url = alertsLink(message);
+  request: (settings, { texts, isLesser }) => {
+    const url = texts.open?.url;
     return {
       url: withPath(settings.url, '/message'),
       authorization: `Bearer ${settings.token}`,
       body: {
-        title: titleOf(message),
+        title: texts.title,
         // Two spaces at the end of a line break it.
-        message: alertLines(message, MAX_TEXT, MARKDOWN).join('  \n'),
-        priority: message.status === 'firing' ? PRIORITIES[messageSeverity(message)] : DEFAULT,
+        message: texts.lines(MAX_TEXT, MARKDOWN).join('  \n'),
+        priority: isLesser ? DEFAULT : PRIORITIES[texts.tone],
         extras: {
           'client::display': { contentType: 'text/markdown' },
           'client::notification': { click: url === undefined ? undefined : { url } },

@@ -38,7 +38,7 @@ export const incidentIo = defineReceiverType({
     },
   ],
   config: { key: 'incidentio_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: ({ url, alert_source_token: token, metadata }, message, write) => {
+  request: ({ url, alert_source_token: token, metadata }, { message, write }) => {
     const body = { ...message, version: '1', metadata: write.all(metadata) };
     return {
       url,

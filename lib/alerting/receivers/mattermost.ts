@@ -1,10 +1,10 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template, unlessEmpty } from './receiver-type.ts';
-import { alertLines, alertsLink, shorten, titleOf } from './text.ts';
 
 /** A post may have 16,383 characters, with the title and the bullets. */
 const MAX_TEXT = 15_000;
@@ -63,9 +63,9 @@ export const mattermost = defineReceiverType({
     globals: { webhook_url: 'mattermost_webhook_url' },
     withoutEffect: [],
   },
-  request: (settings, message, write) => {
-    const url = alertsLink(message);
-    const title = url === undefined ? MARKDOWN.text(titleOf(message)) : MARKDOWN.link(titleOf(message), url);
+  request: (settings, { texts, write }) => {
+    const url = texts.open?.url;
+    const title = url === undefined ? MARKDOWN.text(texts.title) : MARKDOWN.link(texts.title, url);
     const own = attachment.parse(settings);
     const attachments = [...(Object.values(own).some(Boolean) ? [own] : []), ...settings.attachments];
     const text = write(settings.text);
@@ -79,9 +79,7 @@ export const mattermost = defineReceiverType({
         icon_emoji: write(settings.icon_emoji),
         text:
           text === undefined
-            ? [`**${title}**`, ...alertLines(message, MAX_TEXT, MARKDOWN).map((line) => `- ${line}`)].join(
-                '\n',
-              )
+            ? [`**${title}**`, ...texts.lines(MAX_TEXT, MARKDOWN).map((line) => `- ${line}`)].join('\n')
             : shorten(text, MAX_TEXT),
         type: write(settings.type),
         attachments: write.all(unlessEmpty(attachments)),

@@ -22,7 +22,7 @@ test('posts an adaptive card', async (t) => {
           body: [
             {
               type: 'TextBlock',
-              text: '[FIRING:2] NodeDown, DiskFull',
+              text: '🔴 Critical: kv-1 is down <1 min & counting (+1 more)',
               size: 'Medium',
               weight: 'Bolder',
               color: 'Attention',
@@ -31,18 +31,21 @@ test('posts an adaptive card', async (t) => {
             {
               type: 'TextBlock',
               text: [
-                '[kv-1 is down \\<1 min & counting](https://monitor.example/rules/NodeDown)',
-                '[Disk \\*full\\* on \\[kv-2\\]](https://monitor.example/rules/DiskFull)',
+                '🔴 Critical: Disk \\*full\\* on \\[kv-2\\]',
+                '[Details](https://monitor.example/alerts)',
               ].join('\n\n'),
               wrap: true,
             },
           ],
-          actions: [{ type: 'Action.OpenUrl', title: 'Open Quorate', url: 'https://monitor.example/alerts' }],
+          actions: [{ type: 'Action.OpenUrl', title: 'Details', url: 'https://monitor.example/alerts' }],
           msteams: { width: 'Full' },
         },
       },
     ],
   });
   const after = await vendor.send('msteams', { ...settings, text: '{{ .Status }}' }, resolved);
-  assert.match(JSON.stringify(after.body), /\[RESOLVED\] NodeDown.*"color":"Good".*"text":"resolved"/);
+  assert.match(
+    JSON.stringify(after.body),
+    /✅ Resolved after 5 min: kv-1.*"color":"Good".*"text":"resolved"/,
+  );
 });

@@ -1,12 +1,21 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, alertsLink, shorten, titleOf } from './text.ts';
 
 /** Teams rejects messages above 28 KB. A character takes up to 3 bytes, and the card itself some 500. */
 const MAX_TEXT = 8000;
 const MAX_TITLE = 500;
+
+const TITLE_COLORS = {
+  critical: 'Attention',
+  error: 'Attention',
+  warning: 'Warning',
+  info: 'Accent',
+  over: 'Good',
+};
 
 /**
  * A workflow of Microsoft Teams that posts webhook messages to a channel (Microsoft documentation, "Create incoming
@@ -25,10 +34,10 @@ export const msTeams = defineReceiverType({
     },
   ],
   config: { key: 'msteamsv2_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message, write) => {
-    const title = write(settings.title) ?? titleOf(message);
+  request: (settings, { texts, write }) => {
+    const title = write(settings.title) ?? texts.title;
     // An empty line ends a paragraph. Single line breaks are ignored.
-    const text = write(settings.text) ?? alertLines(message, MAX_TEXT, MARKDOWN).join('\n\n');
+    const text = write(settings.text) ?? texts.lines(MAX_TEXT, MARKDOWN).join('\n\n');
     const content = {
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
       type: 'AdaptiveCard',
@@ -39,15 +48,14 @@ export const msTeams = defineReceiverType({
           text: shorten(title, MAX_TITLE),
           size: 'Medium',
           weight: 'Bolder',
-          color: message.status === 'firing' ? 'Attention' : 'Good',
+          color: TITLE_COLORS[texts.tone],
           wrap: true,
         },
         { type: 'TextBlock', text: shorten(text, MAX_TEXT), wrap: true },
       ],
-      actions: [
-        { type: 'Action.OpenUrl', title: ACKNOWLEDGE, url: message.acknowledgeURL },
-        { type: 'Action.OpenUrl', title: 'Open Quorate', url: alertsLink(message) },
-      ].filter(({ url }) => url !== undefined),
+      actions: [texts.acknowledge ?? [], texts.open ?? []]
+        .flat()
+        .map((link) => ({ type: 'Action.OpenUrl', title: link.text, url: link.url })),
       msteams: { width: 'Full' },
     };
     return {

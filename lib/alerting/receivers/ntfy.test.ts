@@ -12,12 +12,11 @@ test('publishes to the topic, with the token in the URL as password', async (t) 
   assert.equal(headers?.authorization, `Basic ${Buffer.from(':tk_1').toString('base64')}`);
   assert.deepEqual(body, {
     topic: 'my-alerts',
-    title: '[FIRING:2] NodeDown, DiskFull',
-    message: 'kv-1 is down <1 min & counting\nDisk *full* on [kv-2]',
+    title: '🔴 Critical: kv-1 is down <1 min & counting (+1 more)',
+    message: '🔴 Critical: Disk *full* on [kv-2]',
     priority: 5,
-    tags: ['rotating_light'],
     click: 'https://monitor.example/alerts',
   });
   const after = await vendor.send('ntfy', { url }, resolved);
-  assert.match(JSON.stringify(after.body), /"priority":3,"tags":\["white_check_mark"\]/);
+  assert.match(JSON.stringify(after.body), /"title":"✅ Resolved after 5 min: .*"priority":3/);
 });

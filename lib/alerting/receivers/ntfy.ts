@@ -1,16 +1,17 @@
 import { z } from 'zod';
 
-import { messageSeverity } from '../notify/message-severity.ts';
-import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
+import { shorten } from '#lib/model/strings/shorten.ts';
+
+import { defineReceiverType, httpUrl, line, template, unlessEmpty } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts';
 
 /** ntfy turns a message of more than 4096 bytes into an attachment. */
 const MAX_TEXT = 1300;
 const MAX_TITLE = 250;
 
 const DEFAULT = 3;
-const PRIORITIES = { critical: 5, error: 4, warning: DEFAULT, info: DEFAULT };
+const PRIORITIES = { critical: 5, error: 4, warning: DEFAULT, info: DEFAULT, over: DEFAULT };
+const TAGS = { firing: 'rotating_light', resolved: 'white_check_mark' };
 
 /** A notification replaces the one whose id is its sequence id. Servers before 2.16 ignore that and show both. */
 const UPDATES: Updates = {
@@ -41,23 +42,24 @@ export const ntfy = defineReceiverType({
     },
   ],
   config: { key: 'ntfy_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message, write) => {
-    const isFiring = message.status === 'firing';
+  request: (settings, { message, texts, write, isLesser }) => {
     const { pathname, search } = new URL(settings.url);
     const topic = pathname.split('/').at(-1);
     return {
       url: new URL(`.${search}`, settings.url).href, // the parameter `auth` has the credentials
       body: {
         topic,
-        title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
-        message: shorten(write(settings.message) ?? plainLines(message, MAX_TEXT).join('\n'), MAX_TEXT),
-        priority: isFiring ? PRIORITIES[messageSeverity(message)] : DEFAULT,
-        tags: [isFiring ? 'rotating_light' : 'white_check_mark'],
-        click: alertsLink(message),
-        actions:
-          message.acknowledgeURL === undefined
-            ? undefined
-            : [{ action: 'view', label: ACKNOWLEDGE, url: message.acknowledgeURL }],
+        title: shorten(write(settings.title) ?? texts.title, MAX_TITLE),
+        message: shorten(write(settings.message) ?? texts.plain(MAX_TEXT, []), MAX_TEXT),
+        priority: isLesser ? DEFAULT : PRIORITIES[texts.tone],
+        // The app shows a tag as an icon, which the default title has already.
+        tags: settings.title === '' && texts.notice.isImported !== true ? undefined : [TAGS[message.status]],
+        click: texts.open?.url,
+        actions: unlessEmpty(
+          texts.links.flatMap((link) =>
+            link === texts.open ? [] : { action: 'view', label: link.text, url: link.url },
+          ),
+        ),
       },
       updates: { ...UPDATES, chat: topic },
     };

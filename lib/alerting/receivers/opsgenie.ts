@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { messageSeverity } from '../notify/message-severity.ts';
@@ -13,12 +14,13 @@ import {
   withParameter,
   withPath,
 } from './receiver-type.ts';
-import { alertLines, headlineOf, shorten } from './text.ts';
 import type { Writer } from './writer.ts';
 
 /** Limits of the fields of an alert (Opsgenie documentation, "Alert API"). */
 const MAX_MESSAGE = 130;
 const MAX_DESCRIPTION = 15_000;
+/** The description repeats the title, since `message` may cut it. */
+const MAX_TITLE = 1000;
 
 const PRIORITIES = { critical: 'P1', error: undefined, warning: 'P3', info: 'P5' };
 
@@ -81,17 +83,19 @@ export const opsgenie = defineReceiverType({
     withoutEffect: [],
     essential: ['api_key', 'responders'],
   },
-  request: (settings, message, write, _at, alias) => {
+  request: (settings, { message, texts, write, dedupKey }) => {
+    const alias = dedupKey;
     const source = write(settings.source) ?? 'Quorate';
     const alerts = withPath(settings.api_url, '/v2/alerts');
     const urlOf = (part: string): string =>
       withParameter(withPath(alerts, `/${alias}/${part}`), 'identifierType', 'alias');
     const authorization = `GenieKey ${write.required('api_key', settings.api_key)}`;
     if (message.status === 'resolved') return { url: urlOf('close'), authorization, body: { source } };
-    const texts = {
-      message: shorten(write(settings.message)?.trim() || headlineOf(message), MAX_MESSAGE),
+    const written = {
+      message: shorten(write(settings.message)?.trim() || texts.pageTitle, MAX_MESSAGE),
       description: shorten(
-        write(settings.description) ?? alertLines(message, MAX_DESCRIPTION, PLAIN).join('\n'),
+        write(settings.description) ??
+          [texts.pageTitle, ...texts.lines(MAX_DESCRIPTION - MAX_TITLE, PLAIN)].join('\n'),
         MAX_DESCRIPTION,
       ),
     };
@@ -99,7 +103,7 @@ export const opsgenie = defineReceiverType({
       url: alerts,
       authorization,
       followUps: settings.update_alerts
-        ? Object.entries(texts).map(([name, text]) => ({
+        ? Object.entries(written).map(([name, text]) => ({
             method: 'PUT',
             url: urlOf(name),
             body: { [name]: text },
@@ -108,7 +112,7 @@ export const opsgenie = defineReceiverType({
       body: {
         alias,
         source,
-        ...texts,
+        ...written,
         note: write(settings.note),
         entity: write(settings.entity),
         tags: commaSeparated(write(settings.tags)),

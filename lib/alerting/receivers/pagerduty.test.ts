@@ -15,15 +15,17 @@ test('triggers an alert, and resolves the same one when the group has resolved',
     dedup_key: 'add467f1e8f32ce3', // must stay the same in later versions, or open alerts are never resolved
     client: 'Quorate',
     client_url: 'https://monitor.example/alerts',
+    links: [{ href: 'https://monitor.example/alerts', text: 'Details' }],
     payload: {
-      summary: '[FIRING:2] NodeDown, DiskFull',
+      summary: 'Critical: kv-1 is down <1 min & counting (+1 more)',
       source: 'https://monitor.example',
       severity: 'critical',
       custom_details: {
         labels: { severity: 'critical' },
         alerts: [
-          'kv-1 is down <1 min & counting https://monitor.example/rules/NodeDown',
-          'Disk *full* on [kv-2] https://monitor.example/rules/DiskFull',
+          'Critical: kv-1 is down <1 min & counting (+1 more)',
+          '🔴 Critical: Disk *full* on [kv-2]',
+          'Details https://monitor.example/alerts',
         ],
       },
     },

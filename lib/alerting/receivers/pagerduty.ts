@@ -1,10 +1,12 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
 import { messageSeverity } from '../notify/message-severity.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, alertsLink, headlineOf, shorten } from './text.ts';
+import type { Texts } from './text.ts';
 import { jsonOrText, mapTexts } from './writer.ts';
 import type { Writer } from './writer.ts';
 
@@ -20,9 +22,10 @@ const SEVERITIES: readonly (string | undefined)[] = ['critical', 'error', 'warni
 const detailsOf = (
   own: Readonly<Record<string, unknown>>,
   message: WebhookPayload,
+  texts: Texts,
   write: Writer,
 ): object => {
-  const alerts = alertLines(message, MAX_DETAIL, PLAIN);
+  const alerts = [texts.pageTitle, ...texts.lines(MAX_DETAIL, PLAIN)];
   const written = Object.entries(own).map(([name, value]) => [
     name,
     mapTexts(value, (text) => jsonOrText(write(text) ?? '')),
@@ -32,12 +35,6 @@ const detailsOf = (
     ? details
     : { alerts, error: 'The other details are too large for PagerDuty.' };
 };
-
-const standardLinks = ({ acknowledgeURL, commonAnnotations }: WebhookPayload): object[] =>
-  [
-    { href: acknowledgeURL, text: ACKNOWLEDGE },
-    { href: commonAnnotations.runbook_url, text: 'Runbook' },
-  ].filter(({ href = '' }) => /^https?:\/\//.test(href));
 
 /** A service of PagerDuty (PagerDuty documentation, "Events API v2"). */
 export const pagerDuty = defineReceiverType({
@@ -88,13 +85,13 @@ export const pagerDuty = defineReceiverType({
       return { ...Object.fromEntries(kept), routing_key: key, service_key: key };
     },
   },
-  request: (settings, message, write, _at, id) => {
+  request: (settings, { message, texts, write, dedupKey }) => {
     const action = message.status === 'firing' ? 'trigger' : 'resolve';
-    const summary = shorten(write(settings.description)?.trim() || headlineOf(message), MAX_SUMMARY);
-    const details = detailsOf(settings.details, message, write);
+    const summary = shorten(write(settings.description)?.trim() || texts.pageTitle, MAX_SUMMARY);
+    const details = detailsOf(settings.details, message, texts, write);
     const client = {
       client: write(settings.client) ?? 'Quorate',
-      client_url: write(settings.client_url) ?? alertsLink(message),
+      client_url: write(settings.client_url) ?? texts.open?.url,
     };
     if (settings.service_key !== '')
       return {
@@ -103,7 +100,7 @@ export const pagerDuty = defineReceiverType({
         body: {
           service_key: write.required('service_key', settings.routing_key),
           event_type: action,
-          incident_key: id,
+          incident_key: dedupKey,
           description: summary,
           details,
           ...client,
@@ -115,11 +112,11 @@ export const pagerDuty = defineReceiverType({
       body: {
         routing_key: write.required('routing_key', settings.routing_key),
         event_action: action,
-        dedup_key: id,
+        dedup_key: dedupKey,
         ...client,
         links: unlessEmpty([
           ...settings.links.filter(({ href }) => write(href)).map(write.all),
-          ...standardLinks(message),
+          ...texts.links.map(({ text, url }) => ({ href: url, text })),
         ]),
         images: unlessEmpty(settings.images.filter(({ src }) => write(src)).map(write.all)),
         payload: {

@@ -1,19 +1,18 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { parseGoDuration } from '#lib/alerting/rules/template/time-parse.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseDuration } from '#lib/model/time.ts';
 
-import { messageSeverity } from '../notify/message-severity.ts';
 import { defineReceiverType, httpUrl, lineTemplate, template } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertsLink, plainLines, shorten, titleOf } from './text.ts';
 
 const MAX_TITLE = 250;
 const MAX_MESSAGE = 1024;
 const EMERGENCY = 2;
 const HIGH = 1;
 const NORMAL = 0;
-const PRIORITIES = { critical: EMERGENCY, error: EMERGENCY, warning: NORMAL, info: NORMAL };
+const PRIORITIES = { critical: EMERGENCY, error: EMERGENCY, warning: NORMAL, info: NORMAL, over: NORMAL };
 
 const msOf = (text: string): number | null => parseGoDuration(text) ?? parseDuration(text);
 const duration = z.string().refine((text) => msOf(text) !== null, 'isn’t a duration. Example: 90s');
@@ -67,11 +66,12 @@ export const pushover = defineReceiverType({
     withoutEffect: [],
     essential: ['user_key', 'token'],
   },
-  request: (settings, message, write, _at, _key, isLesser) => {
-    const usual = message.status === 'firing' ? PRIORITIES[messageSeverity(message)] : NORMAL;
+  request: (settings, { texts, write, isLesser }) => {
+    const usual = PRIORITIES[texts.tone];
     // An emergency would ring again for somebody who has confirmed the outage.
     const given = Number(write(settings.priority) ?? (isLesser ? Math.min(usual, HIGH) : usual));
     const priority = Number.isInteger(given) ? given : NORMAL;
+    const button = (settings.message === '' ? undefined : texts.acknowledge) ?? texts.open;
     // Pushover refuses an empty message.
     const text =
       (settings.html ? write.html(settings.message) : write(settings.message))?.trim() || undefined;
@@ -80,11 +80,17 @@ export const pushover = defineReceiverType({
       body: {
         user: write.required('user_key', settings.user_key),
         token: write.required('token', settings.token),
-        title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
-        message: shorten(text ?? plainLines(message, MAX_MESSAGE).join('\n'), MAX_MESSAGE),
-        url: write(settings.url) ?? message.acknowledgeURL ?? alertsLink(message),
-        url_title:
-          write(settings.url_title) ?? (message.acknowledgeURL === undefined ? undefined : ACKNOWLEDGE),
+        title: shorten(write(settings.title) ?? texts.title, MAX_TITLE),
+        message: shorten(
+          text ??
+            texts.plain(
+              MAX_MESSAGE,
+              texts.links.filter((link) => link !== button),
+            ),
+          MAX_MESSAGE,
+        ),
+        url: write(settings.url) ?? button?.url,
+        url_title: write(settings.url_title) ?? button?.text,
         device: write(settings.device),
         sound: write(settings.sound),
         html: settings.html && text !== undefined ? 1 : undefined,

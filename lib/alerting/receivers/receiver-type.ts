@@ -5,9 +5,13 @@ import { unseenIn } from '#lib/messages/visible.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { noticeIn } from '../notice/notice.ts';
+import type { Notice } from '../notice/notice.ts';
 import { dedupKeyOf } from '../notify/notification-log.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
 import type { RateLimit } from '../notify/throttle.ts';
+import { textsOf } from './text.ts';
+import type { Texts } from './text.ts';
 import { createWriter } from './writer.ts';
 import type { Writer } from './writer.ts';
 
@@ -169,8 +173,6 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
   /**
    * Renders a notification.
    * @param at when it is sent, for templates that say how long ago something was
-   * @param dedupKey the same for all messages of a group, or of one of its pages; absent: it is derived from the message
-   * @param isLesser the receiver already knows the most severe alerts of the message
    * @throws ZodError if the settings are invalid
    * @throws SettingError if they give no destination for this message
    */
@@ -178,13 +180,35 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
     settings: unknown,
     message: WebhookPayload,
     at: Ms,
-    dedupKey?: string,
-    isLesser?: boolean,
+    context?: Context,
   ) => ReceiverRequest;
 }
 
-/** What the configuration file adds to the settings of every type. */
-const sharedSettings = z.object({ templateFiles: z.array(z.string()).default([]) });
+/** What is known of a message besides the fields of the webhook. */
+interface Context {
+  /** Absent: it is derived from those fields. */
+  readonly notice?: Notice | undefined;
+  /** The same for all messages of a group, or of one of its pages; absent: it is derived from them, too. */
+  readonly dedupKey?: string | undefined;
+  /** The receiver already knows the most severe alerts of the message. */
+  readonly isLesser?: boolean | undefined;
+}
+
+/** What a type of receiver builds its request from. */
+interface Outgoing {
+  readonly message: WebhookPayload;
+  readonly texts: Texts;
+  readonly write: Writer;
+  readonly at: Ms;
+  readonly dedupKey: string;
+  readonly isLesser: boolean;
+}
+
+/** What the configuration file adds to the settings of every type, and what many types have. */
+const sharedSettings = z.object({
+  templateFiles: z.array(z.string()).default([]),
+  title: z.string().catch(''),
+});
 
 /** Defines a receiver type. `request` gets the settings that its schema describes. */
 export const defineReceiverType = <
@@ -195,32 +219,21 @@ export const defineReceiverType = <
   definition: Omit<ReceiverType<Kind, Key>, 'settings' | 'fields' | 'request'> & {
     readonly settings: z.ZodObject<Shape>;
     readonly fields: readonly (SettingField & { readonly name: keyof Shape })[];
-    readonly request: (
-      settings: z.output<z.ZodObject<Shape>>,
-      message: WebhookPayload,
-      write: Writer,
-      at: Ms,
-      dedupKey: string,
-      isLesser: boolean,
-    ) => ReceiverRequest;
+    readonly request: (settings: z.output<z.ZodObject<Shape>>, outgoing: Outgoing) => ReceiverRequest;
   },
 ): ReceiverType<Kind, Key> => ({
   ...definition,
-  request: (
-    settings,
-    message,
-    at,
-    dedupKey = dedupKeyOf(message.externalURL, message.groupKey),
-    isLesser = false,
-  ) =>
-    definition.request(
-      definition.settings.parse(settings),
+  request: (settings, message, at, { notice, dedupKey, isLesser = false } = {}) =>
+    definition.request(definition.settings.parse(settings), {
       message,
-      createWriter(message, at, sharedSettings.parse(settings).templateFiles),
+      get texts() {
+        return textsOf(notice ?? noticeIn(message), message, sharedSettings.parse(settings).title !== '');
+      },
+      write: createWriter(message, at, sharedSettings.parse(settings).templateFiles),
       at,
-      dedupKey,
+      dedupKey: dedupKey ?? dedupKeyOf(message.externalURL, message.groupKey),
       isLesser,
-    ),
+    }),
 });
 
 /** The schemas of the settings in the form, by name. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { MARKDOWN } from './markup.ts';
@@ -12,7 +13,7 @@ import {
   unlessEmpty,
   withPath,
 } from './receiver-type.ts';
-import { alertLines, alertsLink, shorten, titleOf } from './text.ts';
+import { COLORS } from './text.ts';
 
 const MAX_TITLE = 1024;
 const MAX_TEXT = 4000;
@@ -68,7 +69,7 @@ export const rocketChat = defineReceiverType({
       channel,
     }),
   },
-  request: (settings, message, write) => ({
+  request: (settings, { texts, write }) => ({
     url: withPath(settings.api_url, '/api/v1/chat.postMessage'),
     credentials: { 'x-user-id': settings.token_id, 'x-auth-token': settings.token },
     body: {
@@ -78,10 +79,10 @@ export const rocketChat = defineReceiverType({
       avatar: write(settings.icon_url),
       attachments: [
         {
-          title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
-          title_link: write(settings.title_link) ?? alertsLink(message),
-          text: write(settings.text) ?? alertLines(message, MAX_TEXT, MARKDOWN).join('\n'),
-          color: write(settings.color) ?? (message.status === 'firing' ? 'red' : 'green'),
+          title: shorten(write(settings.title) ?? texts.title, MAX_TITLE),
+          title_link: write(settings.title_link) ?? texts.open?.url,
+          text: write(settings.text) ?? texts.lines(MAX_TEXT, MARKDOWN).join('\n'),
+          color: write(settings.color) ?? COLORS[texts.tone],
           image_url: write(settings.image_url),
           thumb_url: write(settings.thumb_url),
           fields: write.all(

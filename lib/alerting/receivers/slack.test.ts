@@ -9,24 +9,24 @@ test('posts an attachment with one line for each alert', async (t) => {
   const { posted, path, body } = await vendor.send('slack', settings);
   assert.equal(posted.error, null);
   assert.equal(path, '/services/T0/B0/X');
-  const title = '[FIRING:2] NodeDown, DiskFull';
+  const title = '🔴 Critical: kv-1 is down &lt;1 min &amp; counting (+1 more)';
   assert.deepEqual(body, {
     attachments: [
       {
         fallback: title,
-        color: 'danger',
+        color: '#d92d20',
         title,
         title_link: 'https://monitor.example/alerts',
-        text: [
-          '<https://monitor.example/rules/NodeDown|kv-1 is down &lt;1 min &amp; counting>',
-          '<https://monitor.example/rules/DiskFull|Disk *full* on [kv-2]>',
-        ].join('\n'),
+        text: ['🔴 Critical: Disk *full* on [kv-2]', '<https://monitor.example/alerts|Details>'].join('\n'),
         mrkdwn_in: ['pretext', 'text'],
       },
     ],
   });
   const after = await vendor.send('slack', settings, resolved);
-  assert.match(JSON.stringify(after.body), /"color":"good".*\[RESOLVED\] NodeDown.*"text":"Resolved: </);
+  assert.match(
+    JSON.stringify(after.body),
+    /"color":"#16a34a".*✅ Resolved after 5 min: kv-1.*"text":"✅ Resolved after 5 min: Disk/,
+  );
 });
 
 test('uses the texts of the configuration file, which may be templates', async (t) => {
@@ -50,7 +50,7 @@ test('uses the texts of the configuration file, which may be templates', async (
     attachments: [
       {
         fallback: 'FIRING: 2 of 2',
-        color: 'danger',
+        color: '#d92d20',
         title: 'FIRING: 2 of 2',
         title_link: 'https://monitor.example/alerts',
         text: 'kv-1 is down <1 min & counting\nDisk *full* on [kv-2]\n',

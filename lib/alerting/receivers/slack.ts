@@ -1,12 +1,13 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 
 import { linkTarget } from './markup.ts';
 import type { Markup } from './markup.ts';
 import { defineReceiverType, httpUrl, line, lineTemplate, template, unlessEmpty } from './receiver-type.ts';
 import type { Rejection, Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, alertsLink, buttonFor, shorten, titleOf } from './text.ts';
+import { COLORS } from './text.ts';
 
 /** Slack's limit for the title of an attachment, and a length that it doesn't fold (Slack API, "Secondary attachments"). */
 const MAX_TITLE = 1024;
@@ -120,15 +121,15 @@ export const slack = defineReceiverType({
       return !token || hasOwnWay ? others : { ...others, app_token: token, app_url: url, api_url: url };
     },
   },
-  request: (settings, message, write) => {
-    const title = shorten(write(settings.title) ?? escape(titleOf(message)), MAX_TITLE);
-    const lines = alertLines(message, MAX_TEXT, MARKUP);
+  request: (settings, { texts, write }) => {
+    const title = shorten(write(settings.title) ?? escape(texts.title), MAX_TITLE);
+    const lines = texts.lines(MAX_TEXT, MARKUP);
     const attachment = {
       fallback: write(settings.fallback) ?? title,
-      color: write(settings.color) ?? (message.status === 'firing' ? 'danger' : 'good'),
+      color: write(settings.color) ?? COLORS[texts.tone],
       pretext: write(settings.pretext),
       title,
-      title_link: write(settings.title_link) ?? alertsLink(message),
+      title_link: write(settings.title_link) ?? texts.open?.url,
       text: write(settings.text) ?? lines.join('\n'),
       fields: unlessEmpty(
         settings.fields.map(({ title: name, value, short = settings.short_fields }) => ({
@@ -158,14 +159,10 @@ export const slack = defineReceiverType({
       url: settings.api_url,
       ...(settings.app_token === '' ? {} : { authorization: `Bearer ${settings.app_token}` }),
       body,
-      withButton: buttonFor(
-        message,
-        (url) => {
-          const actions = [...(attachment.actions ?? []), { type: 'button', text: ACKNOWLEDGE, url }];
-          return { body: { ...body, attachments: [{ ...attachment, actions }] } };
-        },
-        settings.text,
-      ),
+      withButton: texts.button(({ text, url }) => {
+        const actions = [...(attachment.actions ?? []), { type: 'button', text, url }];
+        return { body: { ...body, attachments: [{ ...attachment, actions }] } };
+      }, settings.text),
       rejectionIn,
       updates: POST_MESSAGE.test(settings.api_url) ? { ...UPDATES, chat: channel } : undefined,
     };

@@ -1,9 +1,11 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, template } from './receiver-type.ts';
 import type { Rejection } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
+import { COLORS } from './text.ts';
 
 /** Teams rejects messages above 28 KB, and a character takes up to 3 bytes. */
 const MAX_TEXT = 7500;
@@ -31,15 +33,15 @@ export const teamsConnector = defineReceiverType({
     },
   ],
   config: { key: 'msteams_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: (settings, message, write) => ({
+  request: (settings, { texts, write }) => ({
     url: settings.webhook_url,
     body: {
       '@context': 'http://schema.org/extensions',
       type: 'MessageCard',
-      themeColor: message.status === 'firing' ? '8C1A1A' : '2DC72D',
-      title: shorten(write(settings.title) ?? titleOf(message), MAX_TITLE),
-      summary: shorten(write(settings.summary) ?? titleOf(message), MAX_TITLE),
-      text: shorten(write(settings.text) ?? alertLines(message, MAX_TEXT, MARKDOWN).join('\n\n'), MAX_TEXT),
+      themeColor: COLORS[texts.tone].slice(1),
+      title: shorten(write(settings.title) ?? texts.title, MAX_TITLE),
+      summary: shorten(write(settings.summary) ?? texts.title, MAX_TITLE),
+      text: shorten(write(settings.text) ?? texts.lines(MAX_TEXT, MARKDOWN).join('\n\n'), MAX_TEXT),
     },
     rejectionIn,
   }),

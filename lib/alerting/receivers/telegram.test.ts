@@ -12,9 +12,9 @@ test('sends a message in HTML as a bot', async (t) => {
   assert.deepEqual(body, {
     chat_id: '-1001',
     text: [
-      '<b>[FIRING:2] NodeDown, DiskFull</b>',
-      '<a href="https://monitor.example/rules/NodeDown">kv-1 is down &lt;1 min &amp; counting</a>',
-      '<a href="https://monitor.example/rules/DiskFull">Disk *full* on [kv-2]</a>',
+      '<b>🔴 Critical: kv-1 is down &lt;1 min &amp; counting (+1 more)</b>',
+      '🔴 Critical: Disk *full* on [kv-2]',
+      '<a href="https://monitor.example/alerts">Details</a>',
     ].join('\n'),
     parse_mode: 'HTML',
     link_preview_options: { is_disabled: true },

@@ -1,12 +1,12 @@
 import { toMarkup } from '#lib/model/strings/markup.ts';
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 
 import { HTML } from './markup.ts';
 import { defineReceiverType, httpUrl, line, template } from './receiver-type.ts';
 import type { Updates } from './receiver-type.ts';
-import { ACKNOWLEDGE, alertLines, buttonFor, shorten, titleOf } from './text.ts';
 
 /** The maximum length of a message, after Telegram has parsed its markup. */
 const MAX_TEXT = 4096;
@@ -82,12 +82,12 @@ export const telegram = defineReceiverType({
     withoutEffect: [],
   },
   rateLimits: [{ messages: 20, perMs: 60_000 }],
-  request: (settings, message, write) => {
+  request: (settings, { texts, write }) => {
     const mode = settings.parse_mode;
     const written = fitting(mode === 'HTML' ? write.html(settings.message) : write(settings.message), mode);
-    const title = `<b>${toMarkup(shorten(titleOf(message), MAX_TITLE))}</b>`;
+    const title = `<b>${toMarkup(shorten(texts.title, MAX_TITLE))}</b>`;
     const standard = {
-      text: [title, ...alertLines(message, MAX_TEXT - 2 * MAX_TITLE, HTML)].join('\n'),
+      text: [title, ...texts.lines(MAX_TEXT - 2 * MAX_TITLE, HTML)].join('\n'),
       parse_mode: 'HTML',
     };
     const body = {
@@ -100,9 +100,8 @@ export const telegram = defineReceiverType({
     return {
       url: `${settings.api_url.replace(/\/$/, '')}/bot${settings.bot_token}/sendMessage`,
       body,
-      withButton: buttonFor(
-        message,
-        (url) => ({ body: { ...body, reply_markup: { inline_keyboard: [[{ text: ACKNOWLEDGE, url }]] } } }),
+      withButton: texts.button(
+        (link) => ({ body: { ...body, reply_markup: { inline_keyboard: [[link]] } } }),
         settings.message,
       ),
       fallback: written === undefined ? undefined : { body: { ...body, ...standard } },

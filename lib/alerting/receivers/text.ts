@@ -1,231 +1,216 @@
-import { linkTo } from '#lib/alerting/link.ts';
-import { RESOLVED_REASON } from '#lib/model/alerts/rule-annotations.ts';
-import type { Labels } from '#lib/model/series/labels.ts';
+import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import { message as phrase } from '#lib/messages/message.ts';
+import { shorten } from '#lib/model/strings/shorten.ts';
+import type { Text } from '#lib/model/text.ts';
 
+import type { Notice } from '../notice/notice.ts';
+import { sentences } from '../notice/topic.ts';
+import type { Topic } from '../notice/topic.ts';
+import type { MessageSeverity } from '../notify/message-severity.ts';
 import type { WebhookPayload } from '../notify/payload.ts';
-import { summaryLines } from '../summary-annotations.ts';
-import { PLAIN } from './markup.ts';
+import { importedTitle } from './imported-title.ts';
+import { linkTarget, PLAIN } from './markup.ts';
 import type { Markup } from './markup.ts';
 
-type Alert = WebhookPayload['alerts'][number];
+/** Lays out a notice for services that show a title and some lines of text. */
 
-/** The default texts of notifications for people. */
+/** What decides the color of a message, and how loud it is. */
+export type Tone = MessageSeverity | 'over';
 
-/** Shortens a text to a number of characters (Unicode code points), which end in an ellipsis. */
-export const shorten = (text: string, maxCharacters: number): string => {
-  if (text.length <= maxCharacters) return text;
-  const characters = Array.from(text.slice(0, 2 * maxCharacters + 1)); // a character has up to two code units
-  return characters.length <= maxCharacters ? text : `${characters.slice(0, maxCharacters - 1).join('')}…`;
+const ICONS: Readonly<Record<Tone, string>> = {
+  critical: '🔴',
+  error: '🔴',
+  warning: '🟠',
+  info: '🔵',
+  over: '✅',
 };
 
-const MAX_NAMES = 3;
-const MAX_NAME = 100;
-const MAX_SENTENCE = 300;
-const MAX_DESCRIPTION = 1000;
-
-/** Where an alert is, as kinds and names. A check is one place, although it is a cluster and a node. */
-const placeOf = (labels: Labels, annotations: Labels): (readonly [string, string])[] => {
-  const {
-    cluster_title: cluster = labels.cluster,
-    node_title: node = labels.node,
-    host_title: host,
-  } = annotations;
-  const places: (readonly [string, string | undefined])[] =
-    annotations.check_url === undefined
-      ? [
-          ['cluster', cluster],
-          node
-            ? ['node', node === cluster ? '' : node]
-            : host
-              ? ['host', host]
-              : ['instance', labels.instance],
-        ]
-      : [['check', node ?? cluster]];
-  return places.flatMap(([kind, name]) => (name ? [[kind, shorten(name, MAX_NAME)] as const] : []));
+export const COLORS: Readonly<Record<Tone, string>> = {
+  critical: '#d92d20',
+  error: '#d92d20',
+  warning: '#e8890c',
+  info: '#329be3',
+  over: '#16a34a',
 };
 
-/**
- * `[FIRING:2] NodeDown, DiskFull (kv, kv-1)`: how many alerts fire (`2+` if the message has no room for all), their
- * names, and the cluster and node that they share.
- */
-export const titleOf = ({
-  status,
-  alerts,
-  truncatedAlerts,
-  commonLabels,
-  commonAnnotations,
-}: WebhookPayload): string => {
-  const firing = alerts.filter((alert) => alert.status === 'firing').length;
-  const names = [...new Set(alerts.map(({ labels }) => labels.alertname ?? 'alert'))];
-  const shown = names.slice(0, MAX_NAMES).map((name) => shorten(name, MAX_NAME));
-  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
-  const count = status === 'firing' ? `:${firing}${truncatedAlerts > 0 ? '+' : ''}` : '';
-  const place = placeOf(commonLabels, commonAnnotations)
-    .map(([, value]) => value)
-    .join(', ');
-  const note = commonAnnotations.may_repeat === undefined ? '' : ' (may repeat)';
-  return `[${status.toUpperCase()}${count}]${note} ${shown.join(', ')}${more}${place === '' ? '' : ` (${place})`}`;
-};
-
-const labelText = (labels: Labels): string =>
-  Object.entries(labels)
-    .map(([name, value]) => `${name}=${value}`)
-    .join(', ');
-
-const oneLine = (text = ''): string => text.replace(/\s+/g, ' ').trim();
-
-/** The title with the summary that all alerts share, for services that page with a single line. */
-export const headlineOf = (message: WebhookPayload): string =>
-  [titleOf(message), oneLine(message.commonAnnotations.summary)].filter(Boolean).join(': ');
-
-/** How much of an alert its line has. */
-interface Detail {
-  /** The most characters of the summary, and of the description. */
-  readonly summary: number;
-  readonly description: number;
-  readonly hasLink: boolean;
-  readonly hasRunbook: boolean;
+export interface Link {
+  readonly text: string;
+  readonly url: string;
 }
 
-const FULL: Detail = { summary: MAX_SENTENCE, description: MAX_DESCRIPTION, hasLink: true, hasRunbook: true };
-const BRIEF: Detail = { ...FULL, description: 0, hasRunbook: false };
-/** What the first alert gives up, in this order, until it fits. */
-const SHRINKING: readonly Detail[] = [
-  FULL,
-  ...[true, false].flatMap((hasRunbook) =>
-    [MAX_DESCRIPTION, 600, 300, 200, 120, 60].map((size) => ({
-      summary: Math.min(size, MAX_SENTENCE),
-      description: size,
-      hasLink: false,
-      hasRunbook,
-    })),
-  ),
+/** The default texts of a message. */
+export interface Texts {
+  readonly notice: Notice;
+  readonly tone: Tone;
+  /** With an icon, the severity and what happened. */
+  readonly title: string;
+  /** The one line with which an on-call service pages. It may be read aloud, so it has no icon. */
+  readonly pageTitle: string;
+  /** These are absent if Quorate doesn't know its address. */
+  readonly open: Link | undefined;
+  readonly acknowledge: Link | undefined;
+  /** Those two and the runbook, as far as they exist. */
+  readonly links: readonly Link[];
+  /** What follows the title, as much as fits: impact, cause and step, a line for each other topic, and the links. */
+  lines(maxCharacters: number, markup: Markup): string[];
+  /** The same as plain text, for services that have other ways to offer links. @param links those that it needs anyway */
+  plain(maxCharacters: number, links?: readonly Link[]): string;
+  /**
+   * Builds what a message needs for a button to acknowledge it, if it has a signed link.
+   * @param template the user's own text, which decides for itself whether there is a link; empty: none
+   */
+  button<Button>(build: (link: Link) => Button, template?: string): Button | undefined;
+  /** Renders a message in the reader's language. */
+  say(text: Text): string;
+}
+
+type Say = Texts['say'];
+
+export const toneOf = ({ isOver, severity }: Topic): Tone => (isOver ? 'over' : severity);
+
+const sentenceOf = ({ isOver, severity, title }: Topic, say: Say): string =>
+  isOver ? title : `${say(phrase('notice.headline', { severity }))}${title}`;
+
+const headlineOf = (topic: Topic, say: Say): string => `${ICONS[toneOf(topic)]} ${sentenceOf(topic, say)}`;
+
+const bodyOf = ({ details, cause, next }: Topic, say: Say): string[] => [
+  ...details,
+  ...(cause === undefined ? [] : [`${say(phrase('notice.cause'))}${cause}`]),
+  ...(next === undefined ? [] : [`${say(phrase('notice.next'))}${next}`]),
 ];
 
-const runbookOf = ({ runbook_url: written }: Labels, { text, link }: Markup): string => {
-  const url = oneLine(written);
-  if (url === '') return '';
-  return /^https?:\/\//i.test(url) ? link('Runbook', url) : text(`Runbook: ${url}`);
-};
+export const isWebAddress = (url: string): boolean => /^https?:\/\//i.test(url);
 
-const wordsOf = (text: string): string =>
-  ` ${text
-    .split(/[.:]?(?:[\s,=()[\]]|$)/)
-    .filter(Boolean)
-    .join(' ')} `;
-
-/** Whether a sentence has a name as whole words. */
-const mentions = (sentence: string, name: string): boolean => wordsOf(sentence).includes(wordsOf(name));
-
-/** What happened, where unless the summary says so, why, and what to do. */
-const lineOf = (alert: Alert, url: string, markup: Markup, detail: Detail): string => {
-  const { labels, annotations, status } = alert;
-  const { text, link, summary: linked = link } = markup;
-  const description = oneLine(annotations.description);
-  const sentence = oneLine(annotations.summary) || description || labelText(labels);
-  const isSaid = sentence === description;
-  const summary = shorten(sentence, Math.max(detail.summary, isSaid ? detail.description : 0));
-  const parts = [
-    detail.hasLink && url !== '' ? linked(summary, url) : text(summary),
-    ...placeOf(labels, annotations).flatMap(([kind, name]) =>
-      mentions(summary, name) ? [] : text(`${kind} ${name}`),
-    ),
-    ...(annotations.check_url === undefined ? [] : [text(shorten(annotations.check_url, MAX_SENTENCE))]),
-  ];
-  const reason = shorten(oneLine(annotations[RESOLVED_REASON]), MAX_SENTENCE);
-  // Its description tells of a state that is over.
-  if (status === 'resolved')
-    return `Resolved: ${[...parts, ...(summary.includes(reason) ? [] : [text(reason)])].join(' · ')}`;
-  if (!isSaid && detail.description > 0) parts.push(text(shorten(description, detail.description)));
-  if (detail.hasRunbook) parts.push(runbookOf(annotations, markup));
-  return parts.filter(Boolean).join(' · ');
-};
-
-const urgencyOf = ({ status, labels }: Alert): number =>
-  status === 'resolved' ? 0 : labels.severity === 'critical' ? 2 : 1;
-
-/** The link to the page of all alerts; absent if the message has no links. */
-export const alertsLink = ({ externalURL }: WebhookPayload): string | undefined =>
-  linkTo(externalURL, '/alerts') || undefined;
-
-/** The text of the link to the page where alerts can be acknowledged. */
-export const ACKNOWLEDGE = 'Acknowledge or silence';
-
-/**
- * Builds what a message needs for a button to that page, if it has a signed link.
- * @param template the user's own text, which decides for itself whether there is a link; empty: none
- */
-export const buttonFor = <Button>(
-  { acknowledgeURL }: WebhookPayload,
-  build: (url: string) => Button,
-  template = '',
-): Button | undefined =>
-  acknowledgeURL === undefined || template !== '' ? undefined : build(acknowledgeURL);
+const runbookOf = ({ runbook = '' }: Topic, say: Say): Link[] =>
+  isWebAddress(runbook) ? [{ text: say(phrase('alerts.runbook')), url: linkTarget(runbook) }] : [];
 
 /** The most characters between two lines. */
 const LINE_BREAK = 2;
+/** The lengths to which the lines of the first topic are cut, until they fit. */
+const SIZES = [1000, 600, 300, 200, 120, 60];
 
-/** The summary of the incident that several alerts belong to, as far as it fits. */
-const incidentLines = (
-  { alerts, commonAnnotations }: WebhookPayload,
-  maxCharacters: number,
+const sizeOf = (lines: readonly string[]): number =>
+  lines.reduce((sum, line) => sum + line.length + LINE_BREAK, 0);
+
+/** The lines of the first topic. A runbook that is no link is one of them. */
+const leadLines = (
+  lead: Topic,
+  opening: readonly string[],
+  room: number,
   { text }: Markup,
+  say: Say,
 ): string[] => {
-  const { incident_title: title } = commonAnnotations;
-  const lines =
-    title === undefined || alerts.length === 1
-      ? []
-      : [title, ...summaryLines(commonAnnotations)].map((line) => text(oneLine(line)));
-  return lines.filter((_line, i) => lines.slice(0, i + 1).join('').length <= maxCharacters);
+  const { runbook = '' } = lead;
+  const named =
+    runbook === '' || isWebAddress(runbook) ? [] : [`${say(phrase('alerts.runbook'))}: ${runbook}`];
+  const lines = [...opening, ...bodyOf(lead, say), ...named];
+  const cutTo = (size: number): string[] => lines.map((line) => text(shorten(line, size)));
+  const fitting = cutTo(SIZES.find((size) => sizeOf(cutTo(size)) <= room) ?? Math.min(...SIZES));
+  return fitting.filter((_line, i) => sizeOf(fitting.slice(0, i + 1)) <= room);
 };
 
-/**
- * One line for each alert, as many as fit and the most urgent first, and one for the page where they can be
- * acknowledged. The first alert has its description and runbook, the others as far as room is left.
- */
-export const alertLines = (message: WebhookPayload, maxCharacters: number, markup: Markup): string[] => {
-  const { alerts, truncatedAlerts, acknowledgeURL } = message;
-  const summary = incidentLines(message, maxCharacters / 2, markup);
-  // Alerts of other programs may have no page of their own.
-  const write = (alert: Alert, detail: Detail): string =>
-    lineOf(alert, alert.generatorURL || (alertsLink(message) ?? ''), markup, detail);
-  const lastLine = (left: number): string => `… and ${left} more`;
-  const response = acknowledgeURL === undefined ? [] : [markup.link(ACKNOWLEDGE, acknowledgeURL)];
-  let room =
-    maxCharacters -
-    lastLine(alerts.length + truncatedAlerts).length -
-    [...summary, ...response].join('').length -
-    (summary.length + 1) * LINE_BREAK;
-  const listed: { readonly alert: Alert; readonly detail: Detail; readonly line: string }[] = [];
-  const fits = (line: string): boolean => line.length + LINE_BREAK <= room;
-  for (const alert of alerts.toSorted((a, b) => urgencyOf(b) - urgencyOf(a))) {
-    // A link with a long query must not take the room of other alerts.
-    const details =
-      listed.length + summary.length === 0
-        ? SHRINKING
-        : [{ ...BRIEF, hasLink: alert.generatorURL.length < maxCharacters / 4 }];
-    const detail = details.find((each) => fits(write(alert, each)));
-    if (detail === undefined) break;
-    const line = write(alert, detail);
-    room -= line.length + LINE_BREAK;
-    listed.push({ alert, detail, line });
+/** A line for each further topic that fits. What they add to the lines before them follows as far as room is left. */
+const otherLines = (
+  lead: Topic,
+  others: readonly Topic[],
+  room: number,
+  markup: Markup,
+  say: Say,
+): string[] => {
+  const { text, link, summary = link } = markup;
+  let left = room;
+  const listed: (readonly [Topic, string])[] = [];
+  for (const topic of others) {
+    const headline = headlineOf(topic, say);
+    // A link with a long query must not take the room of other topics.
+    const isLinked = topic.url !== '' && topic.url !== lead.url && topic.url.length < room / 4;
+    const line = isLinked ? summary(headline, topic.url) : text(headline);
+    if (sizeOf([line]) > left) break;
+    left -= sizeOf([line]);
+    listed.push([topic, line]);
   }
-  const lines = listed.map(({ alert, detail, line }) => {
-    const full = write(alert, {
-      ...FULL,
-      hasLink: detail.hasLink,
-      ...(summary.length > 0 && 'cause' in alert.annotations && { description: 0 }),
-    });
-    if (full.length - line.length > room) return line;
-    room -= full.length - line.length;
+  const restOf = (topic: Topic): string[] => [
+    ...bodyOf(topic, say).map(text),
+    ...runbookOf(topic, say).map((each) => link(each.text, each.url)),
+  ];
+  const said = new Set(restOf(lead));
+  return listed.map(([topic, line]) => {
+    const rest = restOf(topic).filter((part) => !said.has(part));
+    const full = [line, ...rest].join(' · ');
+    if (full.length - line.length > left) return line;
+    left -= full.length - line.length;
+    for (const part of rest) said.add(part);
     return full;
   });
-  const left = alerts.length - lines.length + truncatedAlerts;
-  return [...summary, ...lines, ...(left === 0 ? [] : [lastLine(left)]), ...response];
 };
 
-/** The same without links but that of the runbook, for receivers that show little text. */
-export const plainLines = (message: WebhookPayload, maxCharacters: number): string[] => {
-  const { acknowledgeURL: _linked, ...others } = message;
-  return alertLines(others, maxCharacters, { ...PLAIN, summary: PLAIN.text });
+const linkLines = (links: readonly Link[], markup: Markup): string[] => {
+  const written = links.map(({ text, url }) => markup.link(text, url));
+  // A bare address needs a line of its own.
+  return markup.link === PLAIN.link || written.length === 0 ? written : [written.join(' · ')];
+};
+
+const NOTHING: Topic = { title: '', details: [], severity: 'info', isOver: true, url: '', isIncident: false };
+
+/** @param hasOwnTitle a template replaces the title, so the lines have to begin with what happened */
+export const textsOf = (notice: Notice, message: WebhookPayload, hasOwnTitle = false): Texts => {
+  const { lang, topics, more, isImported } = notice;
+  const { acknowledgeURL, commonAnnotations } = message;
+  const say: Say = (text) => FOR_NOTIFICATIONS[lang](text);
+  const aside = (text: Text): string => sentences(['', say(text)], lang);
+  const [lead = NOTHING, ...others] = topics;
+  const repeats = commonAnnotations.may_repeat === undefined ? '' : aside(phrase('notice.may-repeat'));
+  const suffixOf = (first: Topic): string => {
+    const count = topics.filter((topic) => topic !== first && topic.isOver === first.isOver).length + more;
+    return `${count === 0 ? '' : aside(phrase('notice.others', { count }))}${repeats}`;
+  };
+  const paged = topics.find(({ isOver }) => !isOver) ?? lead;
+  const open = isWebAddress(lead.url)
+    ? {
+        text: say(phrase('notice.open', { isIncident: lead.isIncident ? 'yes' : 'no' })),
+        url: linkTarget(lead.url),
+      }
+    : undefined;
+  const acknowledge =
+    acknowledgeURL === undefined
+      ? undefined
+      : { text: say(phrase('notice.acknowledge')), url: acknowledgeURL };
+  const links = [open ?? [], acknowledge ?? [], runbookOf(lead, say)].flat();
+
+  const layOut = (maxCharacters: number, markup: Markup, wanted: readonly Link[]): string[] => {
+    const footer = linkLines(
+      wanted.filter((each) => each === acknowledge || each.url.length < maxCharacters / 4),
+      markup,
+    );
+    const counted = (count: number): string[] => (count === 0 ? [] : [say(phrase('notice.more', { count }))]);
+    const room = maxCharacters - sizeOf([...footer, ...counted(others.length + more)]);
+    const first = leadLines(
+      lead,
+      isImported === true || hasOwnTitle ? [headlineOf(lead, say)] : [],
+      room,
+      markup,
+      say,
+    );
+    const further = otherLines(lead, others, room - sizeOf(first), markup, say);
+    const lines = [...first, ...further, ...counted(others.length - further.length + more), ...footer];
+    // Some services refuse a message without a text.
+    return lines.length > 0 ? lines : [markup.text(shorten(lead.title, maxCharacters / 6))];
+  };
+  return {
+    notice,
+    tone: toneOf(lead),
+    title: isImported ? `${importedTitle(message)}${repeats}` : `${headlineOf(lead, say)}${suffixOf(lead)}`,
+    pageTitle: isImported
+      ? `${importedTitle(message)}${repeats}: ${paged.title}`
+      : `${sentenceOf(paged, say)}${suffixOf(paged)}`,
+    open,
+    acknowledge,
+    links,
+    lines: (maxCharacters, markup) => layOut(maxCharacters, markup, links),
+    plain: (maxCharacters, wanted = runbookOf(lead, say)) =>
+      layOut(maxCharacters, { ...PLAIN, summary: PLAIN.text }, wanted).join('\n'),
+    button: (build, template = '') =>
+      acknowledge === undefined || template !== '' ? undefined : build(acknowledge),
+    say,
+  };
 };

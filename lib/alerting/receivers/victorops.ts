@@ -1,11 +1,16 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
+import { messageSeverity } from '../notify/message-severity.ts';
 import { PLAIN } from './markup.ts';
 import { defineReceiverType, httpUrl, line, lineTemplate, template, withPath } from './receiver-type.ts';
-import { alertLines, headlineOf, shorten } from './text.ts';
 
 const API_URL = 'https://alert.victorops.com/integrations/generic/20131114/alert/';
 const MAX_MESSAGE = 20_480;
+const MAX_TITLE = 1000;
+const TYPES = { critical: 'CRITICAL', error: 'CRITICAL', warning: 'WARNING', info: 'INFO' };
+
 const RESERVED = [
   'routing_key',
   'message_type',
@@ -51,10 +56,11 @@ export const victorOps = defineReceiverType({
     withoutEffect: [],
     essential: ['routing_key'],
   },
-  request: (settings, message, write, _at, dedupKey) => {
+  request: (settings, { message, texts, write, dedupKey }) => {
     const keys = [settings.api_key, write.required('routing_key', settings.routing_key)];
     const type = write(settings.message_type);
-    const firingType = type === 'INFO' || type === 'WARNING' ? type : 'CRITICAL';
+    const usual = texts.notice.isImported === true ? 'CRITICAL' : TYPES[messageSeverity(message)];
+    const firingType = type === 'INFO' || type === 'WARNING' || type === 'CRITICAL' ? type : usual;
     return {
       url: withPath(settings.api_url, `/${keys.map(encodeURIComponent).join('/')}`),
       body: {
@@ -63,9 +69,10 @@ export const victorOps = defineReceiverType({
         ),
         message_type: message.status === 'resolved' ? 'RECOVERY' : firingType,
         entity_id: dedupKey,
-        entity_display_name: write(settings.entity_display_name) ?? headlineOf(message),
+        entity_display_name: write(settings.entity_display_name) ?? texts.pageTitle,
         state_message: shorten(
-          write(settings.state_message) ?? alertLines(message, MAX_MESSAGE, PLAIN).join('\n'),
+          write(settings.state_message) ??
+            [texts.pageTitle, ...texts.lines(MAX_MESSAGE - MAX_TITLE, PLAIN)].join('\n'),
           MAX_MESSAGE,
         ),
         monitoring_tool: write(settings.monitoring_tool) ?? 'Quorate',

@@ -44,7 +44,7 @@ test('a message is signed, encrypted for the browser, and replaced by its resolu
   assert.equal(await send(resolved), null);
   const [first, second] = service.received;
   assert.partialDeepStrictEqual(JSON.parse(first?.text ?? ''), {
-    title: '[FIRING:2] NodeDown, DiskFull',
+    title: '🔴 Critical: kv-1 is down <1 min & counting (+1 more)',
     text: 'kv-1 is down <1 min & counting\nDisk *full* on [kv-2]',
     token: 'a.b.c',
   });

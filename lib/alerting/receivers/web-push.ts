@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
 import { SECRET } from '#lib/model/rights/secret.ts';
 
 import { defineReceiverType, httpUrl } from './receiver-type.ts';
-import { plainLines, shorten, titleOf } from './text.ts';
 
 /** Push services accept 3993 bytes (RFC 8291, section 4). A character takes up to six in JSON. */
 const MAX_TITLE = 100;
@@ -48,17 +48,21 @@ export const webPush = defineReceiverType({
     },
   ],
   config: { key: 'webpush_configs', sendResolved: true, globals: {}, withoutEffect: [] },
-  request: ({ endpoint, p256dh, auth }, message, _write, _at, dedupKey) => {
+  request: ({ endpoint, p256dh, auth }, { message, texts, dedupKey }) => {
     const { externalURL, status, acknowledgeURL, acknowledgeToken } = message;
     // A message replaces the previous one of its group, at the push service and on the screen.
     const topic = dedupKey;
     return {
       url: endpoint,
       body: {
-        title: shorten(titleOf(message), MAX_TITLE),
-        text: plainLines(message, MAX_TEXT).join('\n'),
+        title: shorten(texts.title, MAX_TITLE),
+        text: texts.plain(MAX_TEXT),
         tag: topic,
         isFiring: status === 'firing',
+        page:
+          texts.open?.url.startsWith(`${externalURL}/`) === true
+            ? texts.open.url.slice(externalURL.length + 1)
+            : undefined,
         receiver: shorten(message.receiver, MAX_NAME),
         token: acknowledgeToken ?? acknowledgeURL?.split('/').at(-1),
       },
@@ -66,7 +70,7 @@ export const webPush = defineReceiverType({
         p256dh,
         auth,
         topic,
-        urgency: status === 'firing' ? 'high' : 'normal',
+        urgency: texts.tone === 'critical' || texts.tone === 'error' ? 'high' : 'normal',
         // Services take only these two schemes, and Apple's rejects local names.
         contact: externalURL.startsWith('https:') ? externalURL : 'mailto:quorate@example.com',
       },

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl, line, lineTemplate, template } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
 
 const MAX_BYTES = 7439;
 /** These fit even if each character takes three bytes. */
@@ -51,9 +52,9 @@ export const webex = defineReceiverType({
     withoutEffect: [],
     essential: ['room_id'],
   },
-  request: (settings, message, write) => {
-    const title = `**${MARKDOWN.text(shorten(titleOf(message), MAX_TITLE))}**`;
-    const text = write(settings.message) || [title, ...alertLines(message, MAX_TEXT, MARKDOWN)].join('\n\n');
+  request: (settings, { texts, write }) => {
+    const title = `**${MARKDOWN.text(shorten(texts.title, MAX_TITLE))}**`;
+    const text = write(settings.message) || [title, ...texts.lines(MAX_TEXT, MARKDOWN)].join('\n\n');
     return {
       url: settings.api_url,
       ...(settings.bot_token === '' ? {} : { authorization: `Bearer ${settings.bot_token}` }),

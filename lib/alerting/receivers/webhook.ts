@@ -30,7 +30,7 @@ export const webhook = defineReceiverType({
     withoutEffect: [],
     essential: ['url', 'payload'],
   },
-  request: ({ url, payload }, message, write) => {
+  request: ({ url, payload }, { message, write }) => {
     const expand = (text: string): string => write.strict('payload', text);
     const body =
       payload === undefined ? message : mapTexts(payload, (text) => jsonOrText(expand(text)), expand);

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 
+import { shorten } from '#lib/model/strings/shorten.ts';
+
 import { byErrorCode } from './error-code.ts';
 import { MARKDOWN } from './markup.ts';
 import { defineReceiverType, httpUrl } from './receiver-type.ts';
-import { alertLines, shorten, titleOf } from './text.ts';
 
 /** A message may have 4096 bytes, and most characters have three. */
 const MAX_TEXT = 1200;
@@ -24,15 +25,12 @@ export const wecom = defineReceiverType({
   ],
   config: { key: 'wecom_configs', sendResolved: true, globals: {}, withoutEffect: [] },
   rateLimits: [{ messages: 20, perMs: 60_000 }],
-  request: (settings, message) => ({
+  request: (settings, { texts }) => ({
     url: settings.url,
     body: {
       msgtype: 'markdown',
       markdown: {
-        content: [
-          `**${shorten(titleOf(message), MAX_TITLE)}**`,
-          ...alertLines(message, MAX_TEXT, MARKDOWN),
-        ].join('\n'),
+        content: [`**${shorten(texts.title, MAX_TITLE)}**`, ...texts.lines(MAX_TEXT, MARKDOWN)].join('\n'),
       },
     },
     rejectionIn: byErrorCode(['errcode'], { 93000: 'check the webhook URL' }, [-1, 45009, 45033]),

@@ -23,7 +23,7 @@ import type { Alert } from './rule.ts';
 
 type Known = Topology & Partial<Pick<Projection, 'incidents'>>;
 
-interface ToldRisk {
+export interface ToldRisk {
   readonly title: Text;
   readonly why: Text | null;
   readonly next: Text;

@@ -6,7 +6,7 @@ import { startReceiver } from '#bench/harness/receiver.ts';
 import { configOf, eventually, freshFolder, start } from '#lib/detection/service/testdata/monitor.ts';
 import { message } from '#lib/messages/message.ts';
 
-import { plainLines } from '../receivers/text.ts';
+import { noticeIn } from '../notice/notice.ts';
 import type { RuleDraft } from './rule.ts';
 
 const DISK: RuleDraft = {
@@ -21,14 +21,15 @@ const setUp = async (t: TestContext) => {
   const receivers = [{ name: 'all', webhook_configs: [{ url: receiver.url }] }];
   const monitor = await start(freshFolder(), configOf(JSON.stringify({ notify: { route, receivers } })));
   t.after(monitor.stop);
-  /** The line of the next message. */
+  /** The title and the details of the next message, without the duration. */
   const next = async (): Promise<string | undefined> => {
     await eventually('a message', async () => {
       await monitor.advance(500);
       await monitor.alerting.replica.idle();
       return receiver.received.length > 0;
     });
-    return plainLines({ ...(receiver.received.shift() ?? assert.fail()).body, version: '4' }, 1000)[0];
+    const [topic] = noticeIn({ ...(receiver.received.shift() ?? assert.fail()).body, version: '4' }).topics;
+    return [topic?.title.replace(/ after .*?:/, ':'), ...(topic?.details ?? [])].join(' · ');
   };
   return { monitor, next };
 };
@@ -55,7 +56,7 @@ const withDisk = async (t: TestContext, draft = DISK) => {
 test('a resolved message has the current value instead of the failing one', async (t) => {
   const { monitor, next } = await withDisk(t);
   monitor.sample('used', 0.6, { instance: 'db' });
-  assert.equal(await next(), 'Resolved: Disk on db. The value is now 60%.');
+  assert.equal(await next(), 'Resolved: Disk on db. The value is now 60%');
 });
 
 test('a summary of the user stays, and the reason follows it', async (t) => {
@@ -69,17 +70,17 @@ test('a resolved message says that the data has ended', async (t) => {
   monitor.samples
     .appender()
     .append({ at: monitor.clock.now, values: [], stale: [{ __name__: 'used', instance: 'db' }] });
-  assert.equal(await next(), 'Resolved: Disk on db. Its data has ended.');
+  assert.equal(await next(), 'Resolved: Disk on db. Its data has ended');
 });
 
 test('a resolved message says that the rule was changed, also after keep_firing_for, or turned off', async (t) => {
   const { next, edit } = await withDisk(t, { ...DISK, keepFiringForMs: 20_000 });
   await edit({ expr: 'used > 0.9' });
-  assert.equal(await next(), 'Resolved: Disk on db. The rule was changed. The value is now 78%.');
+  assert.equal(await next(), 'Resolved: Disk on db. The rule was changed. The value is now 78%');
   await edit({});
   await next();
   await edit({ enabled: false });
-  assert.equal(await next(), 'Resolved: Disk on db: 78%, above 75%. · Its rule was removed or turned off.');
+  assert.equal(await next(), 'Resolved: Disk on db: 78%, above 75% · Its rule was removed or turned off.');
 });
 
 test('a built-in alert outlasts the series of its node, and says when the node was removed', async (t) => {
@@ -102,5 +103,5 @@ test('a built-in alert outlasts the series of its node, and says when the node w
   await monitor.advance(330_000);
   assert.deepEqual(monitor.states(), ['NodeDown firing']);
   await emit('node.removed');
-  assert.match((await next()) ?? '', /^Resolved: a is down\. .*It is no longer monitored\.$/);
+  assert.match((await next()) ?? '', /^Resolved: a is down.*It is no longer monitored\.$/);
 });

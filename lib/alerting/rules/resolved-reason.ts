@@ -23,7 +23,8 @@ export interface EndFacts {
   readonly isChanged: (alert: Alert) => boolean;
 }
 
-const ENDED = 'The condition no longer holds.';
+/** The reason if nothing more is known. */
+export const ENDED = 'The condition no longer holds.';
 
 /** Only the value of a built-in rule with a threshold says something. The others compare a state with 0 or 1. */
 const hasValue = (rule: Rule): boolean => {

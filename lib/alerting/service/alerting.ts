@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { builtinGroups, builtinRules } from '#lib/alerting/rules/builtin-rules.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
-import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
 import type { SelectSeries } from '#lib/metrics/service/samples.ts';
@@ -26,6 +25,7 @@ import type { AlertsConfig } from '../config/config.ts';
 import { RESOLVE_TIMEOUT_MS } from '../config/notify-keys.ts';
 import type { Duty } from '../duty.ts';
 import { incidentOfAlert } from '../incident-of-alert.ts';
+import type { Known } from '../notice/topic.ts';
 import { createAlertmanagers } from '../notify/service/alertmanagers.ts';
 import { createExplanations } from '../notify/service/explanations.ts';
 import type { ExplanationsService } from '../notify/service/explanations.ts';
@@ -56,6 +56,7 @@ import { createRuleSandbox } from '../rules/service/sandbox.ts';
 import { createTransitionStore } from '../rules/service/transition-store.ts';
 import type { Canary } from '../self/service/canary.ts';
 import { createHeartbeat } from '../self/service/heartbeat.ts';
+import { handledUntil } from '../silences/followers.ts';
 import { createAcknowledgements } from '../silences/service/acknowledgements.ts';
 import type { AcknowledgementsService } from '../silences/service/acknowledgements.ts';
 import { Silences } from '../silences/service/silences.ts';
@@ -278,14 +279,20 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     notifications: () => notifications,
   });
   const alertOf = (id: string): Alert | null => manager.alert(id) ?? external.alert(id);
+  const known = (): Known => ({
+    projection: projection(),
+    naming: options.naming(),
+    riskOf: options.riskOf,
+    readingOf: (id) => alertOf(id)?.value,
+  });
   const notifications = new Notifications({
     ...options,
     current: alertOf,
     ruleOf,
-    named,
+    known,
     silencedBy: silences.silencedBy.bind(silences),
     isMaintained: (...alert) => silences.withheldBy(...alert).length > 0,
-    acknowledgedUntil: (id) => acknowledgedUntil(projection().alerts.get(id) ?? {}),
+    acknowledgedUntil: (id) => handledUntil(id, projection()),
   });
   const { external, manager } = createSources(options, {
     config: settings.config,
@@ -346,6 +353,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
   const shown = {
     ...options,
     alertOf,
+    known,
     ruleOf,
     termsOf,
     leaseOf: external.leaseOf,

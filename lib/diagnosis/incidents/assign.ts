@@ -5,10 +5,8 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { domainsOf } from './places.ts';
 import type { FailedDomains } from './places.ts';
+import { sharedCauses, TOGETHER_MS } from './together.ts';
 import type { Trouble } from './troubles.ts';
-
-/** Nodes of a group that fail within this time of each other belong to the same incident. */
-const TOGETHER_MS = 60_000;
 
 type Status = Pick<IncidentStatus, 'id' | 'clusters' | 'nodes'>;
 
@@ -26,7 +24,7 @@ const keysOf = ({ cluster, nodes }: Trouble): readonly string[] => {
  * The causes that a problem may share with others: a failed place, or a lost cluster that others need. A host that takes
  * no connections counts before its slower checks have noticed.
  */
-const causesOf = ({ cluster, nodes }: Trouble, failed: FailedDomains): string[] => [
+const ownCauses = ({ cluster, nodes }: Trouble, failed: FailedDomains): string[] => [
   ...nodes
     .flatMap((node) => [
       ...failed(node),
@@ -56,6 +54,11 @@ export const assign = (
   readonly parts: ReadonlyMap<string, readonly Trouble[]>;
   readonly joined: ReadonlyMap<string, string>;
 } => {
+  const together = sharedCauses(troubles);
+  const causesOf = (trouble: Trouble): string[] => [
+    ...ownCauses(trouble, failed),
+    ...(together.get(trouble) ?? []),
+  ];
   const owners = new Map<string, string>();
   const causeOwners = new Map<string, string>();
   const waves = new Map<ClusterId, Wave>();
@@ -69,9 +72,7 @@ export const assign = (
   }
   /** A place that has failed under other clusters, too, explains only its own nodes of a group. */
   const sharers = Map.groupBy(
-    troubles.flatMap((trouble) =>
-      causesOf(trouble, failed).map((cause) => ({ cause, cluster: trouble.cluster })),
-    ),
+    troubles.flatMap((trouble) => causesOf(trouble).map((cause) => ({ cause, cluster: trouble.cluster }))),
     ({ cause }) => cause,
   );
   const shared = new Set(
@@ -79,15 +80,14 @@ export const assign = (
       all.some(({ cluster }) => cluster !== all[0]?.cluster) ? cause : [],
     ),
   );
-  const isShared = (trouble: Trouble): boolean =>
-    causesOf(trouble, failed).some((cause) => shared.has(cause));
+  const isShared = (trouble: Trouble): boolean => causesOf(trouble).some((cause) => shared.has(cause));
   const targetOf = (id: string): string => {
     const into = joined.get(id);
     return into === undefined ? id : targetOf(into);
   };
   const add = (trouble: Trouble, owner: string): void => {
     let id = targetOf(owner);
-    const causes = causesOf(trouble, failed);
+    const causes = causesOf(trouble);
     for (const cause of causes) {
       const other = targetOf(causeOwners.get(cause) ?? id);
       if (other === id) continue;
@@ -120,7 +120,7 @@ export const assign = (
     const wave = isShared(trouble) ? undefined : waves.get(cluster?.id ?? '');
     if (wave !== undefined && since >= wave.from - TOGETHER_MS && since <= wave.to + TOGETHER_MS)
       return wave.incident;
-    return causesOf(trouble, failed)
+    return causesOf(trouble)
       .map((cause) => causeOwners.get(cause))
       .find((owner) => owner !== undefined);
   };

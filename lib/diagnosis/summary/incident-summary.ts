@@ -6,7 +6,7 @@ import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events
 import { message } from '#lib/messages/message.ts';
 import { effectOf, harmsClients, refusalIn, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';
-import { listed } from '#lib/model/strings/listed.ts';
+import { listed, MAX_LISTED } from '#lib/model/strings/listed.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
 
@@ -19,6 +19,7 @@ import { jobSummary, nodesText } from './job-summary.ts';
 import type { Cause } from './node-cause.ts';
 import { failedAt, placeCause, placeState, placesWhere } from './place-sentences.ts';
 import { concise, countedAs, distinct, isSilent, subjectsOf } from './sentences.ts';
+import { togetherSummary } from './together-summary.ts';
 
 /** How a cluster is affected, the worst first. */
 const HARMS = ['lost', 'partly', 'data', 'risk', 'degraded'] as const;
@@ -88,6 +89,12 @@ const impactOn = (parts: readonly Part[]): Text[] =>
         })
       : message('summary.other-clusters', { harm, count });
   });
+
+/** The title has said that checks are down. */
+const impactTogether = (parts: readonly Part[]): Text[] =>
+  countedAs(parts.map(({ cluster }) => cluster)) === 'check'
+    ? [message('summary.names', { names: listed(parts.map(({ cluster }) => cluster.name)) })]
+    : impactOn(parts);
 
 const hasStopped = ({ harm }: Part): boolean => harm === 'lost' || harm === 'partly';
 
@@ -233,6 +240,19 @@ export const momentOf = (
     1e9 * damaged.length + 1e6 * parts.filter(hasStopped).length + 2 * nodes.length + Number(isKnown);
   const ownImpact = clusterImpact(worst.cluster, (id) => projection.nodes.get(id));
   const told = { title: worst.title, impact: [...ownImpact, ...impactOn(others)], subjects };
+
+  // A few places, or a lost dependency, say more than that much has failed at once.
+  const isExplained =
+    parts.some(isDependent) ||
+    (places.length <= MAX_LISTED &&
+      2 * places.reduce((sum, each) => sum + each.nodes.length, 0) > nodes.length);
+  const together = isExplained || others.length === 0 ? null : togetherSummary(troubles, projection);
+  if (together !== null)
+    return {
+      summary: concise({ ...together, impact: impactTogether(parts), subjects }),
+      news: [together.title, ...together.cause],
+      weight,
+    };
 
   if (place === undefined) {
     const roots = parts.filter((part) => part === worst || !isDependent(part));

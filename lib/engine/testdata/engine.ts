@@ -584,6 +584,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
     selected: async () => [],
     acknowledge: async () => undefined,
     linked: async () => ['x'],
+    noticeOn: async () => ({ lang: 'en', topics: [], more: 0 }),
     audience: async () => ({ receivers: [], unrouted: 0, choices: [] }),
     explain: async () => [{ receiver: 'x', isSent: false, texts: [text] }],
   },

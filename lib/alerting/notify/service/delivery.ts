@@ -1,3 +1,4 @@
+import type { Notice } from '#lib/alerting/notice/notice.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { IncidentMessage } from '../incident-message.ts';
@@ -12,6 +13,8 @@ export interface Delivery extends Pick<
   'kind' | 'settings' | 'authorization' | 'connection' | 'timeoutMs'
 > {
   readonly message: WebhookPayload;
+  /** Absent: it is derived from the message. */
+  readonly notice?: Notice | undefined;
   /** Deduplication key, sent as `Idempotency-Key`. All attempts use the same key. */
   readonly key: string;
   /** The same for all messages of a group; absent: it is derived from the message. */

@@ -37,9 +37,11 @@ const open = async (chat: Chat, folder = freshFolder(), at = START) => {
       await monitor.advance(INTERVAL);
       await eventually(`${total} messages`, async () => (await sent()).length >= total);
     },
-    /** The state in the title of each post, as it is now. */
+    /** The title of each post, as it is now. */
     titles: () =>
-      Array.from(chat.posts.values(), (versions) => /\[.*?\]/.exec(String(versions.at(-1)?.text))?.[0]),
+      Array.from(chat.posts.values(), (versions) =>
+        /<b>(.*?)<\/b>/.exec(String(versions.at(-1)?.text))?.[1]?.replace(/ after .*?:/, ':'),
+      ),
     explained: (node: string) => {
       const alert = monitor
         .projection()
@@ -63,7 +65,7 @@ test('the message of an incident is edited, even after a restart, and its end is
   await monitor.fire('b');
   await monitor.deliver(2);
   assert.deepEqual(chat.versions(), [2]);
-  assert.match(String(chat.posts.get('1')?.at(-1)?.text), /FIRING:2/);
+  assert.match(String(chat.posts.get('1')?.at(-1)?.text), /Down \(b\) \(\+1 more\)/);
   assert.equal(monitor.explained('b')?.code, 'notified.updated');
 
   await monitor.resolve('a', 'b');
@@ -80,13 +82,13 @@ test('an alert that is still waiting when its incident opens joins its message, 
   await before.openIncident();
   await before.fire('b');
   await before.deliver(1);
-  assert.deepEqual(before.titles(), ['[FIRING:2]']);
+  assert.deepEqual(before.titles(), ['🔴 Alert: Down (a) (+1 more)']);
   await before.stop();
 
   const monitor = await open(chat, folder, before.clock.now);
   await monitor.resolve('a', 'b');
   await monitor.deliver(2);
-  assert.match(String(chat.posts.get('2')?.[0]?.text), /RESOLVED.*node=a.*node=b/s);
+  assert.match(String(chat.posts.get('2')?.[0]?.text), /Resolved.*\(a\).*Resolved.*\(b\)/s);
   await monitor.stop();
 });
 
@@ -99,7 +101,7 @@ test('an alert that was sent before its incident opened stays apart, and its end
   await monitor.deliver(2);
   await monitor.resolve('a');
   await monitor.deliver(3);
-  assert.deepEqual(monitor.titles(), ['[FIRING:1]', '[FIRING:1]', '[RESOLVED]']);
+  assert.deepEqual(monitor.titles(), ['🔴 Alert: Down (a)', '🔴 Alert: Down (b)', '✅ Resolved: Down (a)']);
   await monitor.stop();
 });
 

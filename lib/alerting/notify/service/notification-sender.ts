@@ -63,13 +63,13 @@ export const createNotificationSender = (connector = createConnector(), pushKeys
   const { exchange, close } = createHttpSender(connector, pushKeys);
   const sendMail = createMailSender(connector);
   const sendOne = async (delivery: Delivery, signal: AbortSignal): Promise<Posted> => {
-    const request = receiverTypeOf(delivery.kind).request(
-      delivery.settings,
-      delivery.message,
-      Date.now(),
-      delivery.paging?.key ?? delivery.dedupKey,
-      delivery.isLesser,
-    );
+    const { kind, settings, message, notice, paging, isLesser } = delivery;
+    const dedupKey = paging?.key ?? delivery.dedupKey;
+    const request = receiverTypeOf(kind).request(settings, message, Date.now(), {
+      notice,
+      dedupKey,
+      isLesser,
+    });
     if ('mail' in request) return sendMail(request, delivery, signal);
     const submit: Submit = async (change) => {
       const post = (usual: HttpRequest) => exchange({ ...usual, ...change?.(usual) }, delivery, signal);

@@ -3,10 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { LRUCache } from 'lru-cache';
 
 import { linkTo } from '#lib/alerting/link.ts';
-import type { Named } from '#lib/alerting/alert-titles.ts';
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
 import type { Duty } from '#lib/alerting/duty.ts';
+import type { Known } from '#lib/alerting/notice/topic.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { AlertTransition } from '#lib/alerting/rules/alerting.ts';
 import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
@@ -58,8 +58,7 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly sender: NotificationSender;
   readonly links: ResponseLinks;
   readonly duty?: Duty | undefined;
-  /** Absent: nothing has a title. */
-  readonly named?: () => Named;
+  readonly known: () => Known;
   /** The rule of an alert, as it acts on that alert. Absent: no rule has hours or levels. */
   readonly ruleOf?: (alert: Matched) => Rule | null;
   readonly canary: Pick<Canary, 'route' | 'receiver'>;
@@ -489,7 +488,7 @@ export class Notifications {
       outboxRow(
         { ...notification, alerts: notification.alerts.map(freshenBy(this.#options.current)) },
         this.#routing,
-        this.#options.named?.(),
+        this.#options.known(),
         this.#joins.summaryOf(notification),
       ),
     );

@@ -1,11 +1,13 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
-import { titleAnnotations } from '#lib/alerting/alert-titles.ts';
-import type { Named } from '#lib/alerting/alert-titles.ts';
+import { noticeOf, withTitles } from '#lib/alerting/notice/notice.ts';
+import type { Notice } from '#lib/alerting/notice/notice.ts';
+import type { Known } from '#lib/alerting/notice/topic.ts';
 import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
+import { emptyProjection } from '#lib/events/projection.ts';
 import type { Summary } from '#lib/events/projection.ts';
-import { inEnglish } from '#lib/messages/english.ts';
+import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Text } from '#lib/model/text.ts';
 import { namesBy, NO_NAMING } from '#lib/model/titles.ts';
@@ -17,7 +19,7 @@ import type { InhibitRule } from '../inhibit.ts';
 import type { NotificationLogEntry } from '../notification-log.ts';
 import { pagingOf } from '../pages.ts';
 import type { Paging } from '../pages.ts';
-import { webhookPayload } from '../payload.ts';
+import { compareAlerts, webhookPayload } from '../payload.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Rotation } from '../rotation.ts';
 import type { Receiver, Route } from '../route.ts';
@@ -34,7 +36,7 @@ export interface Routing {
 /** A message as it is stored. Those of earlier versions have only the webhook's fields. */
 export type StoredMessage = WebhookPayload &
   Pick<NotificationLogEntry, 'integration' | 'dedupKey'> &
-  Pick<Notification, 'isLesser'> & { readonly paging?: Paging };
+  Pick<Notification, 'isLesser'> & { readonly paging?: Paging; readonly notice?: Notice };
 
 export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
@@ -47,7 +49,7 @@ const withSummary = (
   today: Date,
 ): WebhookPayload => {
   if (summary === undefined || message.status !== 'firing') return message;
-  const render = (text: Text): string => inEnglish(text, nameOf, today);
+  const render = (text: Text): string => FOR_NOTIFICATIONS.en(text, nameOf, today);
   const title = render(summary.title);
   const affected = summary.subjects
     .flatMap(({ kind, name }) => (kind === 'cluster' || kind === 'service' ? nameOf(kind, name) : []))
@@ -56,33 +58,27 @@ const withSummary = (
   return { ...message, commonAnnotations: { summary: title, ...message.commonAnnotations, ...own } };
 };
 
-const withTitles = (notification: Notification, named: Named): Notification => ({
-  ...notification,
-  alerts: notification.alerts.map((alert) => ({
-    ...alert,
-    annotations: { ...titleAnnotations(alert.labels, named), ...alert.annotations },
-  })),
-});
-
 /** Copies the result, because zlib returns a view of a larger buffer. */
 const compress = (payload: object): Uint8Array => Uint8Array.from(zstdCompressSync(JSON.stringify(payload)));
 
 /**
- * The message for a notification, in Alertmanager's webhook format. It is written in the format of its receiver when
+ * The message for a notification, in Alertmanager's webhook format and with what it tells a person. It is written in the format of its receiver when
  * it is sent. None if the receiver no longer exists.
  * @param summary that of the group's incident
  */
 export const outboxRow = (
   notification: Notification,
   { receivers, externalUrl }: Pick<Routing, 'receivers' | 'externalUrl'>,
-  named: Named = { naming: NO_NAMING, nodes: new Map() },
+  known: Known = { naming: NO_NAMING, projection: emptyProjection },
   summary?: Summary,
 ): OutboxRow[] => {
-  const { group, alerts, at, key } = notification;
+  const { group, alerts, at, key, heard = new Set() } = notification;
   const receiver = receivers.get(group.receiver);
   const integration = receiver?.integrations[group.webhook];
   if (receiver === undefined || integration === undefined) return [];
-  const { isPager = false } = receiverTypeOf(integration.kind);
+  const { isPager = false, isForPrograms = false } = receiverTypeOf(integration.kind);
+  const titled = { ...notification, alerts: alerts.map((alert) => withTitles(alert, known)) };
+  const { lang = 'en', isImported } = receiver;
   const paging = pagingOf(group.pages ?? []);
   return [
     {
@@ -92,17 +88,17 @@ export const outboxRow = (
       groupId: group.id,
       payload: compress({
         ...withSummary(
-          webhookPayload(
-            withTitles(notification, named),
-            receiver.name,
-            externalUrl,
-            integration.maxAlerts,
-            isPager,
-          ),
+          webhookPayload(titled, receiver.name, externalUrl, integration.maxAlerts, isPager),
           summary,
-          namesBy(named.naming.titles),
+          namesBy(known.naming.titles),
           new Date(at),
         ),
+        ...(!isForPrograms && {
+          notice: {
+            ...noticeOf(alerts.toSorted(compareAlerts), { ...known, lang, at, externalUrl, heard }),
+            isImported,
+          },
+        }),
         integration: group.integration,
         dedupKey: group.dedupKey,
         isLesser: notification.isLesser,

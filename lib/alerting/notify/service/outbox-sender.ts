@@ -307,11 +307,11 @@ export class OutboxSender {
     const { sender, links, signal, duty, incidentMessageOf } = this.#options;
     try {
       const isOnce = duty === undefined || (duty.standing() === 'sole' && !this.#inherited.has(row.key));
-      const { integration: _id, dedupKey, paging, isLesser, ...stored } = storedMessageIn(row);
+      const { integration: _id, dedupKey, paging, isLesser, notice, ...stored } = storedMessageIn(row);
       const message = withLink(isOnce ? stored : mayRepeat(stored), row, links);
       const incident = incidentMessageOf(row);
       return await sender.send(
-        { ...integration, message, key: row.key, dedupKey, paging, isLesser, incident },
+        { ...integration, message, notice, key: row.key, dedupKey, paging, isLesser, incident },
         signal,
       );
     } catch (cause) {

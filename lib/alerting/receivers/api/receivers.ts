@@ -40,6 +40,7 @@ const receiverDto = ({ id, source, version, draft, waiting, last }: ReceiverView
   repeatIntervalMs: draft.repeatIntervalMs,
   escalateAfterMs: draft.escalateAfterMs ?? 0,
   sendResolved: draft.sendResolved,
+  language: draft.language ?? 'en',
   waiting,
   last:
     last === null || last.at === null
@@ -99,7 +100,7 @@ export const deleteReceiver = async (id: string, expected: number | null): Promi
 export const previewReceiver = (draft: ReceiverDraftDto): ReceiverPreviewDto => {
   const { externalUrl, listen } = live().config();
   return previewOf(
-    draft.name,
+    { name: draft.name, lang: draft.language },
     { kind: draft.kind, settings: draft },
     Date.now(),
     externalUrl?.replace(/\/$/, '') ?? `${ownOrigin(listen)}${BASE_PATH}`,

@@ -80,7 +80,11 @@ test('the message of each type can be seen before it is sent, without secrets', 
   const url = SECRET_URL;
   for (const [settings, to, content] of [
     [{ url }, SHOWN_URL, '"alertname": "QuorateTest"'],
-    [{ kind: 'slack', api_url: url }, SHOWN_URL, '"title": "[FIRING:1] QuorateTest"'],
+    [
+      { kind: 'slack', api_url: url },
+      SHOWN_URL,
+      '"title": "🔵 Info: Test notification from Quorate. This receiver works"',
+    ],
     [{ kind: 'telegram', bot_token: 'hush', chat_id: '7' }, 'bot<secret>/sendMessage', '"chat_id": "7"'],
     [{ kind: 'pagerduty', routing_key: 'hush' }, 'events.pagerduty.com', '"routing_key": "<secret>"'],
     [
@@ -92,7 +96,7 @@ test('the message of each type can be seen before it is sent, without secrets', 
         auth_password: 'hush',
       },
       'a@h.example',
-      'Subject: [FIRING:1] QuorateTest',
+      'Subject: 🔵 Info: Test notification from Quorate',
     ],
   ] as const) {
     const body = { name: 'x', ...settings };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { LANGS } from '#lib/messages/lang.ts';
 import { instant, NameSchema } from '#lib/http/schema.ts';
 import { waitMs } from '#lib/model/alerts/wait.ts';
 import { localTimestamp, timeZone } from '#lib/model/alerts/shift-schema.ts';
@@ -27,6 +28,8 @@ const draftOf = (type: ReceiverType) =>
     /** Only alerts that nobody acknowledged within this time are sent. */
     escalateAfterMs: waitMs.default(0),
     sendResolved: z.boolean().default(true),
+    /** Of the texts that Quorate writes. */
+    language: z.enum(LANGS).default('en'),
   });
 const [firstType, ...otherTypes] = RECEIVER_TYPES;
 

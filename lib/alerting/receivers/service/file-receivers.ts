@@ -44,6 +44,7 @@ export const fileReceivers = (notify: NotifyConfig | null): FileReceiver[] => {
           repeatIntervalMs: route.repeatIntervalMs,
           ...(route.escalateAfterMs === undefined ? {} : { escalateAfterMs: route.escalateAfterMs }),
           sendResolved,
+          ...(receiver.lang && { language: receiver.lang }),
         },
       };
     }),

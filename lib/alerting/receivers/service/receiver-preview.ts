@@ -1,4 +1,3 @@
-import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { Integration } from '#lib/alerting/notify/route.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { SECRET } from '#lib/model/rights/secret.ts';
@@ -21,14 +20,19 @@ const MASK = encodeURIComponent(SECRET);
 const maskedRequest = (
   kind: string,
   settings: Integration['settings'],
-  message: WebhookPayload,
+  { message, notice }: ReturnType<typeof testMessage>,
   at: Ms,
 ): ReceiverRequest => {
   const masked = Object.entries(shownSettings(kind, settings)).filter(([, text]) => text.includes(SECRET));
   // The user's own body for a webhook may have a token anywhere.
   const payload = settings.payload === undefined ? undefined : [SECRET];
   try {
-    return receiverTypeOf(kind).request({ ...settings, ...Object.fromEntries(masked), payload }, message, at);
+    return receiverTypeOf(kind).request(
+      { ...settings, ...Object.fromEntries(masked), payload },
+      message,
+      at,
+      { notice },
+    );
   } catch (cause) {
     throw cause instanceof SettingError ? refusal('bad-request', cause.message) : cause;
   }
@@ -36,19 +40,19 @@ const maskedRequest = (
 
 /** The test message of an integration as it would be sent at a time, with secrets and signatures masked. */
 export const previewOf = (
-  name: string,
+  receiver: Parameters<typeof testMessage>[0],
   { kind, settings }: Pick<Integration, 'kind' | 'settings'>,
   at: Ms,
   externalUrl: string,
 ): ReceiverPreview => {
-  const message = testMessage(name, 'preview', at, externalUrl);
-  const request = maskedRequest(kind, settings, message, at);
+  const test = testMessage(receiver, 'preview', at, externalUrl);
+  const request = maskedRequest(kind, settings, test, at);
   if ('mail' in request) {
     const { from, to, subject, headers, text, html } = request.mail;
     const head = Object.entries({ From: from, To: to, Subject: subject, ...headers }).map((pair) =>
       pair.join(': '),
     );
-    return { to, content: [head.join('\n'), text, html].filter((part) => part !== undefined).join('\n\n') };
+    return { to, content: [head.join('\n'), text ?? html].join('\n\n') };
   }
   const { url, body } = { ...request, ...request.atSending?.(at, () => SECRET) };
   return {

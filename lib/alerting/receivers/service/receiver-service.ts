@@ -166,9 +166,9 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
         return outcome;
       },
       preview: (id) => {
-        const [{ name }, integration] = storedIntegration(id);
+        const [receiver, integration] = storedIntegration(id);
         if (integration === undefined) throw refusal('not-found', 'the receiver has no address');
-        return previewOf(name, integration, clock.wall(), options.externalUrl());
+        return previewOf(receiver, integration, clock.wall(), options.externalUrl());
       },
       pushKey: options.pushKeys.publicKey,
     },

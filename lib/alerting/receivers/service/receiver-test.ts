@@ -1,11 +1,15 @@
 import { randomUUID } from 'node:crypto';
 
 import { linkTo } from '#lib/alerting/link.ts';
+import { noticeIn } from '#lib/alerting/notice/notice.ts';
+import type { Notice } from '#lib/alerting/notice/notice.ts';
 import { webhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
 import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 import type { AlertContent, ReceiverTested } from '#lib/alerting/service/services.ts';
+import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import type { Lang } from '#lib/messages/lang.ts';
 import { message as text } from '#lib/messages/message.ts';
 import type { Clock } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
@@ -14,19 +18,19 @@ import type { StateLog } from '#lib/storage/state-log.ts';
 const MAX_WAIT_MS = 5000;
 const NEVER_STOPS = new AbortController().signal;
 
-const TEST: AlertContent = {
+const testAlert = (lang: Lang): AlertContent => ({
   labels: { alertname: 'QuorateTest', severity: 'info' },
-  annotations: { summary: 'Test notification from Quorate. This receiver works.' },
-};
+  annotations: { summary: FOR_NOTIFICATIONS[lang](text('notice.test')) },
+});
 
 /** A message with one alert that fires now. */
 export const testMessage = (
-  receiver: string,
+  { name: receiver, lang = 'en', isImported }: Pick<Receiver, 'name' | 'lang' | 'isImported'>,
   key: string,
   at: number,
   externalUrl: string,
-  { labels, annotations }: AlertContent = TEST,
-): WebhookPayload => {
+  { labels, annotations }: AlertContent = testAlert(lang),
+): { readonly message: WebhookPayload; readonly notice: Notice } => {
   const { alertname: name = '' } = labels;
   const alert = {
     id: key,
@@ -47,7 +51,8 @@ export const testMessage = (
     lastDelivery: null,
     inFlight: [],
   };
-  return webhookPayload({ key, group, at, alerts: [alert] }, receiver, externalUrl, 0);
+  const message = webhookPayload({ key, group, at, alerts: [alert] }, receiver, externalUrl, 0);
+  return { message, notice: { ...noticeIn(message, lang), ...(isImported && { isImported }) } };
 };
 
 /** Sends a test message to an integration immediately, without the outbox, and records the attempt in the event log. */
@@ -65,10 +70,10 @@ export const testIntegration = async (
 ): Promise<ReceiverTested> => {
   const { clock, log, sender, externalUrl } = around;
   const key = `test-${randomUUID()}`;
-  const message = testMessage(receiver.name, key, clock.wall(), externalUrl, alert);
+  const test = testMessage(receiver, key, clock.wall(), externalUrl, alert);
   const began = clock.mono();
   const timeoutMs = Math.min(integration.timeoutMs, MAX_WAIT_MS);
-  const posted = await sender.send({ ...integration, timeoutMs, message, key }, NEVER_STOPS);
+  const posted = await sender.send({ ...integration, ...test, timeoutMs, key }, NEVER_STOPS);
   const elapsedMs = clock.mono() - began;
   const isSent = posted.error === null;
   const kind = isSent ? 'notification.sent' : 'notification.failed';

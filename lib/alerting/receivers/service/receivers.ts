@@ -2,6 +2,7 @@ import { SEND_TIMEOUT_MS } from '#lib/alerting/config/integrations.ts';
 import type { NotifyConfig } from '#lib/alerting/config/notify.ts';
 import { MatcherError, parseMatchers } from '#lib/alerting/notify/matcher.ts';
 import type { Receiver, Route } from '#lib/alerting/notify/route.ts';
+import type { Lang } from '#lib/messages/lang.ts';
 import type { Json } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import { MAX_REGEX_SIZE, regexSize } from '#lib/model/strings/regex.ts';
@@ -27,6 +28,8 @@ export interface ReceiverDraft {
   /** Only alerts that nobody acknowledged within this time are sent. Absent (0) in earlier receivers. */
   readonly escalateAfterMs?: Ms;
   readonly sendResolved: boolean;
+  /** Of its messages. Absent (English) in earlier receivers. */
+  readonly language?: Lang;
   /** The settings of its type, such as `url`. */
   readonly [setting: string]: Json;
 }
@@ -73,6 +76,7 @@ export const withStoredSecrets = (draft: ReceiverDraft, stored: ReceiverDraft | 
 export const receiverOf = (id: string, draft: ReceiverDraft): Receiver => ({
   id: uiReceiverId(id),
   name: draft.name,
+  lang: draft.language ?? 'en',
   integrations: [
     {
       kind: draft.kind,

@@ -4,7 +4,7 @@ import { live } from '#lib/alerting/api/services.ts';
 import { testedDto } from '#lib/alerting/receivers/api/receivers.ts';
 import type { ReceiverTestDto } from '#lib/alerting/receivers/api/schema.ts';
 import { testMessage } from '#lib/alerting/receivers/service/receiver-test.ts';
-import { plainLines, titleOf } from '#lib/alerting/receivers/text.ts';
+import { textsOf } from '#lib/alerting/receivers/text.ts';
 import { actor } from '#lib/http/principal.ts';
 
 import type { RuleExampleDto, RuleMessageDto } from './schema.ts';
@@ -17,8 +17,9 @@ export const previewMessage = async (
   signal: AbortSignal,
 ): Promise<RuleMessageDto> => {
   const alert = await live().rules.example(example, signal);
-  const message = testMessage('', 'preview', 0, '', alert);
-  return { ...alert, title: titleOf(message), text: plainLines(message, MAX_CHARACTERS).join('\n') };
+  const { message, notice } = testMessage({ name: '' }, 'preview', 0, '', alert);
+  const texts = textsOf(notice, message);
+  return { ...alert, title: texts.title, text: texts.plain(MAX_CHARACTERS) };
 };
 
 /** Sends that message under another name, so that neither people nor programs take it for the real alert. */

@@ -44,7 +44,7 @@ export const createHeartbeat = (options: HeartbeatOptions) => {
     if (stuck !== null) return `the canary is stuck at the stage "${stuck}"`;
     const at = clock.wall();
     const key = `heartbeat-${randomUUID()}`;
-    const content = testMessage('heartbeat', key, at, externalUrl(), WATCHDOG);
+    const { message: content } = testMessage({ name: 'heartbeat' }, key, at, externalUrl(), WATCHDOG);
     const { error } = await sender.send(
       {
         kind: 'webhook',

@@ -1,15 +1,24 @@
+import { noticeOf } from '#lib/alerting/notice/notice.ts';
+import type { Notice } from '#lib/alerting/notice/notice.ts';
+import type { Known } from '#lib/alerting/notice/topic.ts';
+import { routedAlertOf } from '#lib/alerting/notify/service/notifications.ts';
 import type { Notifications } from '#lib/alerting/notify/service/notifications.ts';
+import type { Routing } from '#lib/alerting/notify/service/outbox-row.ts';
 import type { ResponseLinks } from '#lib/alerting/notify/service/response-links.ts';
 import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
+import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
+import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import { refusal } from '#lib/model/refusal.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
+
+import { withFollowers } from '../followers.ts';
 
 export interface AcknowledgeRequest {
   /** Ids. Those that don't fire any more are left out. */
@@ -25,10 +34,12 @@ export interface AcknowledgementsService {
   /** Records who takes care of alerts. Messages about them aren't repeated meanwhile. */
   acknowledge(request: AcknowledgeRequest): Promise<void>;
   /**
-   * The alerts of the message whose link has this token, as far as they still fire.
+   * The alerts of the message whose link has this token, as far as they still fire, and those that follow from them.
    * @throws if the token is invalid or has expired
    */
   linked(token: string): Promise<readonly string[]>;
+  /** What a message would say of these alerts now. */
+  noticeOn(alertIds: readonly string[], lang: Lang): Notice;
 }
 
 export interface AcknowledgementsOptions {
@@ -36,8 +47,11 @@ export interface AcknowledgementsOptions {
   readonly log: StateLog;
   readonly projection: () => Projection;
   readonly history: () => Pick<HistoryReads, 'message'>;
-  readonly notifications: Pick<Notifications, 'recentMessages'>;
+  readonly notifications: Pick<Notifications, 'recentMessages' | 'placed'>;
   readonly links: ResponseLinks;
+  readonly alertOf: (id: string) => Alert | null;
+  readonly known: () => Known;
+  readonly routing: () => Routing;
 }
 
 /** The value that all of them share; null: they differ. */
@@ -83,16 +97,24 @@ export const createAcknowledgements = (options: AcknowledgementsOptions): Acknow
         return { change: { events: [event(draft, actor)] }, result: undefined };
       });
     },
+    noticeOn: (ids, lang) => {
+      const routing = options.routing();
+      const alerts = ids
+        .flatMap((id) => options.alertOf(id) ?? [])
+        .map((alert) => routedAlertOf(options.notifications.placed(alert), routing));
+      const { externalUrl } = routing;
+      return noticeOf(alerts, { ...options.known(), lang, at: clock.wall(), externalUrl, heard: new Set() });
+    },
     linked: async (token) => {
       const key = links.keyOf(token, clock.wall());
       if (key === null)
         throw refusal('invalid-token', 'this link is invalid or older than a day; open the alert instead');
       const sent = options.notifications.recentMessages.get(key) ?? (await history().message(key));
-      return (sent?.alerts ?? []).filter((id) => {
-        const alert = projection().alerts.get(id);
+      const lasting = (sent?.alerts ?? [])
+        .flatMap((id) => projection().alerts.get(id) ?? [])
         // An alert that has resolved and fires again is a new one, which the reader of the message doesn't know.
-        return alert !== undefined && (alert.firedAt ?? Infinity) <= (sent?.createdAt ?? 0);
-      });
+        .filter(({ firedAt }) => (firedAt ?? Infinity) <= (sent?.createdAt ?? 0));
+      return withFollowers(lasting, projection()).map(({ id }) => id);
     },
   };
 };

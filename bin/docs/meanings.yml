@@ -219,7 +219,7 @@ series:
   quorate_node_withheld: 1 while it is on hold.
   quorate_node_degraded: 1 while it is [degraded](../detection.md#degraded-nodes), and otherwise absent.
   quorate_node_unstable: 1 while it is [unstable](../detection.md#crash-loops-and-flapping), and otherwise absent.
-  quorate_node_crash_looping: 1 during a [crash loop](../detection.md#crash-loops-and-flapping), until it has run for 30 s, and otherwise absent.
+  quorate_node_crash_looping: 1 if a [flapping](../detection.md#crash-loops-and-flapping) node has gone down four times or within 30 s of its return, until it has run for 30 s. Otherwise absent.
   quorate_node_clock_skew_seconds: How far the clock of a member is ahead of most others, by the dates of its HTTP responses. Absent unless it is known to be wrong.
   quorate_node_flapping: 1 while it is unstable because it keeps going down, and otherwise absent.
   quorate_node_unobserved: Only with `via`. 1 while its [alerts wait for the observer](../observers.md#alerts-without-an-observer). `cluster` is its cluster or job.

@@ -77,6 +77,7 @@ const checkOf = (
     etaMs: pull === null ? (job.push?.intervalMs ?? intervalMs) : intervalMs,
     liveness: pull === null ? null : key,
     ...(isSecondary ? { isSecondary } : {}),
+    ...(isSecondary || pull === null ? {} : { isCheck: true }),
     ...(['false', 'unknown'].includes(labels[READY_LABEL] ?? '') ? { isNotReady: true } : {}),
   };
   if (pull === null) return { node, probe: null };

@@ -38,6 +38,8 @@ export interface NodePlan {
   readonly liveness: string | null;
   /** Its state is no series, so that the built-in rules leave it out. Absent: false. */
   readonly isSecondary?: boolean;
+  /** Its probe is a check of a job, which is repeated when it fails. Absent: false. */
+  readonly isCheck?: boolean;
   /** By its service discovery. Absent: false. */
   readonly isNotReady?: boolean;
   /** The observer that probes it instead of this monitor. */

@@ -5,12 +5,12 @@ import { jobWith, playJob, REFUSED } from '#lib/detection/testdata/job.ts';
 
 import { withUnstableNodes } from './unstable.ts';
 
-test('it takes three outages to be called a crash loop', () => {
+test('it takes three long outages to be called a crash loop', () => {
   const job = playJob(jobWith());
   job.run(60);
   const causes = [1, 2, 3].map(() => {
     job.run(12);
-    const { since } = job.run(5, REFUSED);
+    const { since } = job.run(20, REFUSED);
     const { clusters, nodes } = job.state.projection();
     return withUnstableNodes(null, clusters.get('web') ?? assert.fail(), nodes, since)?.news[0]?.code;
   });

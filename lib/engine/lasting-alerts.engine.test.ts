@@ -10,7 +10,7 @@ import { startLongRun } from './testdata/long-run.ts';
 import type { Pod } from './testdata/long-run.ts';
 
 const [MINUTE, HOUR] = [60_000, 3_600_000];
-/** A fault has its alert after this time, and a repair its resolution. That includes `max_silence` and the end of a crash loop. */
+/** A fault has its alert after this time, and a repair its resolution. That includes `max_silence`. */
 const [ALERT_MS, RESOLVE_MS] = [40_000, 60_000];
 /** A message about the state before a change may arrive for this long. */
 const LATE_MS = 15_000;
@@ -102,7 +102,8 @@ const play = async (actions: readonly Partial<Action>[]): Promise<void> => {
         assert.ok(alert?.acknowledgement, `${key} has lost its acknowledgement`);
       // After a gap, a target that was removed meanwhile is awaited for five minutes.
       const mayWait = fault === 'isFailing' && !pods.has(name) && now() - quorate.startedAt() < 6 * MINUTE;
-      if (!isBroken && !mayWait && calmMs >= RESOLVE_MS)
+      const isFlapping = alert?.held?.by === 'flapping' && calmMs < 6 * MINUTE;
+      if (!isBroken && !mayWait && !isFlapping && calmMs >= RESOLVE_MS)
         assert.deepEqual([alert, told.has(key)], [undefined, false], `${key} goes on`);
     }
   };

@@ -252,7 +252,9 @@ export const AlertStatusSchema = z.object({
   /** Since when it keeps firing only because of `keep_firing_for`. */
   keptSince: z.number().nullable().optional(),
   /** Why and since when it is active although its expression doesn't hold. */
-  held: z.object({ by: z.enum(['resolve-condition', 'no-data', 'worse']), since: z.number() }).optional(),
+  held: z
+    .object({ by: z.enum(['resolve-condition', 'no-data', 'worse', 'flapping']), since: z.number() })
+    .optional(),
   /** The ids of the silences that suppress it. */
   silencedBy: z.array(z.string()).optional(),
   /** The id of the firing alert that inhibits it. */

@@ -66,7 +66,8 @@ export const reportOf = ({ began, kinds, faults, messages }: Race): { text: stri
     },
     {
       name: 'messages about the crash loop',
-      limit: 2,
+      // The race waits for nothing, and the first four outages may be deploys.
+      limit: 5,
       of: (monitor) => ofKind('crash loop').flatMap((fault) => about(monitor, fault)).length,
     },
   ];

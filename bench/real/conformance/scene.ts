@@ -112,18 +112,25 @@ export const startCluster = async (secured: Secured, isBuilt: boolean): Promise<
 
 const CALM_MS: Ms = 5000;
 
-const isWell = ({ verdicts, notices }: Watched): boolean =>
-  isHealthy(verdicts.at(-1)) &&
+/** One fault after another may make an alert flap, and it then lasts for this long. */
+const FLAPPING_MS: Ms = 300_000;
+
+const isQuiet = ({ notices }: Watched): boolean =>
   criticalAt(notices(), Date.now()).every(({ name }) => name.startsWith('Certificate'));
 
 /** Waits until writes succeed, the verdicts are healthy and no critical alert fires. @returns whether that happened */
-export const becomesHealthy = ({ operator, watchers }: Scene, withinMs: Ms): Promise<boolean> => {
+export const becomesHealthy = async ({ operator, watchers }: Scene, withinMs: Ms): Promise<boolean> => {
   let troubledAt = Date.now();
   const isCalm = (): boolean => {
-    if (operator.writes.at(-1)?.isAccepted !== true || !watchers.every(isWell)) troubledAt = Date.now();
+    const isWell = watchers.every(({ verdicts }) => isHealthy(verdicts.at(-1)));
+    if (operator.writes.at(-1)?.isAccepted !== true || !isWell) troubledAt = Date.now();
     return Date.now() - troubledAt > CALM_MS;
   };
-  return eventually('all is well', isCalm, withinMs, 200).catch(() => false);
+  const isOver = (): boolean => isCalm() && watchers.every(isQuiet);
+  return (
+    (await eventually('all is well', isCalm, withinMs, 200).catch(() => false)) &&
+    eventually('the alerts end', isOver, withinMs + FLAPPING_MS, 200).catch(() => false)
+  );
 };
 
 /** Prints what the suite does. */

@@ -26,10 +26,10 @@ export const watchCluster = async ({ cleanup, startQuorate, report }: Stage, key
   };
   const isCalm = (): Promise<boolean> => verdict().then(() => Date.now() - troubledAt > CALM_MS);
   await eventually(() => `a calm cluster, but ${trouble}`, isCalm, 90_000, 500);
-  /** The critical alerts so far, including those that have ended. */
-  const pages = (): string =>
+  /** The alerts of a severity so far, including those that have ended. */
+  const pages = (wanted = 'critical'): string =>
     noticesOf(receiver.received)
-      .flatMap(({ name, severity, isFiring }) => (isFiring && severity === 'critical' ? name : []))
+      .flatMap(({ name, severity, isFiring }) => (isFiring && severity === wanted ? name : []))
       .join(', ') || 'none';
   return {
     product,

@@ -20,6 +20,8 @@ export interface FiringAlert {
   /** The affected node or cluster. */
   readonly subject: string;
   readonly isCritical: boolean;
+  /** It says that its outages keep coming back, not that one goes on. */
+  readonly isFlapping: boolean;
 }
 
 const CRITICAL = {
@@ -73,7 +75,8 @@ export class Alerts {
     return CRITICAL.rules.flatMap(({ id, name }) =>
       [...(this.#states.get(id)?.alerts.values() ?? [])]
         .filter(({ state }) => state === 'firing')
-        .map(({ labels }) => ({
+        .map(({ labels, held }) => ({
+          isFlapping: held?.by === 'flapping',
           rule: name,
           subject: labels.node ?? labels.cluster ?? '',
           isCritical: labels.severity === 'critical',

@@ -81,7 +81,6 @@ export class Judge {
   readonly #alerts = new Alerts();
   /** By aspect and subject: the time of the last change that the monitor has caught up with. */
   readonly #followed = new Map<string, Ms>();
-  readonly #unstableAt = new Map<string, Ms>();
 
   constructor(world: World, watcher: Watcher, causeOf: (concerned: readonly string[], at: Ms) => string) {
     this.#world = world;
@@ -237,15 +236,15 @@ export class Judge {
 
   #judgeAlerts(firing: readonly FiringAlert[]): void {
     const isFiring = (wanted: string, id: string): boolean =>
-      firing.some(({ rule, subject }) => rule === wanted && subject === id);
+      firing.some(({ rule, subject, isFlapping }) => rule === wanted && subject === id && !isFlapping);
     const { now } = this.#world.agenda;
     const patience = {
       aspect: 'alert',
       since: this.facts.observedSince(PATIENCE_MS + ALERT_MS, now),
     } as const;
-    for (const { rule, subject } of firing) {
+    for (const { rule, subject, isFlapping } of firing) {
       const group = this.facts.groups.get(subject);
-      if (group === undefined) continue;
+      if (group === undefined || isFlapping) continue;
       const common = { ...patience, subject, about: group.members, facts: group, claim: rule };
       if (rule === 'QuorumLost')
         this.#check({
@@ -258,9 +257,6 @@ export class Judge {
     }
     for (const [id, facts] of this.facts.nodes) {
       const isDown = isFiring('NodeDown', id);
-      if (isDown && this.#hasCondition(id)) this.#unstableAt.set(id, now);
-      // The alert lasts between the outages of a crash loop.
-      if (isDown && now - (this.#unstableAt.get(id) ?? -Infinity) <= ALERT_MS) continue;
       this.#check({
         ...patience,
         subject: id,

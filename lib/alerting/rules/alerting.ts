@@ -6,8 +6,9 @@ import type { Ms } from '#lib/model/time.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
 
-import { advanceBy } from './holding.ts';
-import type { Reading } from './holding.ts';
+import type { Course } from './flapping.ts';
+import { advanceBy, dampen } from './holding.ts';
+import type { Holding, Reading } from './holding.ts';
 import { overlay, withoutName } from './labelset.ts';
 import type { Variants } from './overrides/variants.ts';
 import type { Alert, Rule } from './rule.ts';
@@ -53,6 +54,8 @@ export interface AlertsEvaluated {
   readonly transitions: readonly AlertTransition[];
   /** Alerts whose reason to stay active changed, which isn't a transition. */
   readonly touched: readonly Alert[];
+  /** The recent outages by alert id, for a rule with `Damping`. */
+  readonly courses?: ReadonlyMap<string, Course> | undefined;
   /** The error message, worded as in Prometheus. */
   readonly error: string | null;
 }
@@ -76,11 +79,23 @@ export type Enrich = (alert: Alert, before: Alert | null) => Alert;
 /** Why an alert that its expression no longer returns may not have ended; null: it has. */
 export type Doubt = (alert: Alert) => Task<'unknown' | 'unobserved' | 'worse' | null>;
 
+/** How the alerts of a rule about outages last while they flap. */
+export interface Damping {
+  readonly courses: ReadonlyMap<string, Course>;
+  /** See `flapping.ts`. */
+  readonly toldAfterMs: Ms;
+  /** The template that replaces the summary between two outages. */
+  readonly summary: string;
+  /** Whether an outage doesn't count, because a maintenance explains it or its subject was removed. */
+  readonly isExcused: (alert: Alert) => boolean;
+}
+
 type Active = Pick<Alert, 'id' | 'labels' | 'annotations' | 'value'>;
 
 /** A rule whose overrides may make it differ from series to series. */
 type VariedRule = Rule & {
   readonly variants?: Variants | null;
+  readonly damping?: Damping | null;
   /** The alerts that began under a former name of the rule or with another severity, by the id that they would have now. */
   readonly renamed?: ReadonlyMap<string, Alert>;
 };
@@ -209,17 +224,36 @@ function* markUnknown(read: Map<string, Read>, open: readonly Alert[], doubt: Do
   }
 }
 
-/** Advances an alert by one evaluation. */
+/**
+ * Advances an alert by one evaluation.
+ * @param courses gets its recent outages
+ */
 const stepAlert = (
   rule: VariedRule,
   before: Alert | null,
   [reading, active]: Read,
   at: Ms,
   missingData: MissingDataPolicy,
+  courses: Map<string, Course>,
 ): Alert | null => {
   const status = active ?? before;
   if (status === null) return null;
-  const holding = advanceBy(before, reading, at, rule.variants?.of(status.labels) ?? rule, missingData);
+  let holding: Holding | null = advanceBy(
+    before,
+    reading,
+    at,
+    rule.variants?.of(status.labels) ?? rule,
+    missingData,
+  );
+  const { damping } = rule;
+  if (damping != null && before !== null && before.state !== 'resolved' && damping.isExcused(before))
+    courses.delete(status.id);
+  else if (damping != null) {
+    const damped = dampen(courses.get(status.id) ?? null, before, holding, reading, at, damping.toldAfterMs);
+    holding = damped.holding;
+    if (damped.course === null) courses.delete(status.id);
+    else courses.set(status.id, damped.course);
+  }
   if (holding === null) return null;
   const { state, activeAt, firedAt, resolvedAt, keptSince, held } = holding;
   const { id, annotations, value } = status;
@@ -239,6 +273,19 @@ const stepAlert = (
   };
   return held === undefined ? alert : { ...alert, held };
 };
+
+/** An alert between two outages. Its texts would say that the last one goes on. */
+function* asFlapping(
+  rule: VariedRule,
+  alert: Alert,
+  summary: string,
+  at: Ms,
+  templates: Templates,
+): Task<Alert> {
+  const between = { ...rule, variants: null, annotations: { ...rule.annotations, summary } };
+  const { annotations } = yield* activeOf(between, alert, at, templates);
+  return { ...alert, annotations };
+}
 
 const isTouched = (before: Alert | null, after: Alert): boolean =>
   after.keptSince !== before?.keptSince || after.held?.by !== before.held?.by;
@@ -304,15 +351,23 @@ export function* evaluateAlerts(
       doubt,
     );
   for (const [id, entry] of active) read.set(id, ['holds', entry]);
+  const { damping } = rule;
+  const courses = new Map(damping?.courses);
+  // An alert that was only pending is gone, but its outages still count for a while.
+  for (const [id, course] of damping?.courses ?? [])
+    if (!before.has(id) && dampen(course, null, null, 'ended', at, 0).course === null) courses.delete(id);
   for (const id of new Set([...before.keys(), ...read.keys()])) {
     const was = before.get(id) ?? null;
-    const stepped = stepAlert(
+    let stepped = stepAlert(
       rule,
       was,
       read.get(id) ?? ['ended', null],
       at,
       observed?.missingData ?? 'resolve',
+      courses,
     );
+    if (damping != null && stepped?.held?.by === 'flapping')
+      stepped = yield* asFlapping(rule, stepped, damping.summary, at, templates);
     const alert = stepped === null ? null : enrich(stepped, was);
     if (alert !== null) alerts.set(id, alert);
     const changed = transition(was, alert);
@@ -328,7 +383,7 @@ export function* evaluateAlerts(
       touched: [],
       error: `exceeded limit of ${limit} with ${count} alerts`,
     };
-  return { alerts, transitions, touched, error: null };
+  return { alerts, transitions, touched, ...(damping != null && { courses }), error: null };
 }
 
 /**

@@ -5,6 +5,7 @@ import { MISSING_DATA } from '#lib/model/alerts/rule-annotations.ts';
 import { RUNBOOKS } from '#lib/model/alerts/runbooks.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { SERVICE_ALERT } from '#lib/model/service.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 
 import { TESTS, testFileOf } from './builtin-tests.ts';
@@ -26,11 +27,10 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'NodeDown',
     isOfNodeState: true,
-    // One alert covers all outages of a crash loop. Its value is 0 in between.
-    expr: 'quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)',
+    expr: 'quorate_node_state{state="down"} == 1',
     severity: 'critical',
     isWarningAmongPeers: true,
-    summary: '{{ $labels.node }} {{ if eq $value 1.0 }}is down{{ else }}keeps going down{{ end }}.',
+    summary: '{{ $labels.node }} is down.',
     description:
       'The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.',
   },
@@ -270,4 +270,17 @@ export const LIMIT_ALERTS: ReadonlySet<string> = new Set([
   LIMIT_PAGE,
   ...LIMIT_WARNINGS,
   ...DECLARED_RULES.values().flatMap(({ name, limit }) => (limit === undefined ? [] : [name])),
+]);
+
+/** These are critical because Quorate can't see, which no client notices. */
+const OF_SIGHT = new Set(['ClusterUnknown', 'WriteCheckUnreachable']);
+
+/** The names of the built-in alerts that say that clients fail. They keep firing while they flap. */
+export const OF_OUTAGES: ReadonlySet<string> = new Set([
+  SERVICE_ALERT,
+  ...DECLARED_RULES.values().flatMap(({ name, severity, isClusterless }) =>
+    severity === 'critical' && isClusterless !== true && !LIMIT_ALERTS.has(name) && !OF_SIGHT.has(name)
+      ? [name]
+      : [],
+  ),
 ]);

@@ -24,22 +24,6 @@ export const TESTS: Readonly<Record<string, string>> = {
         exp_samples:
           - labels: ALERTS{alertname="NodeDown", alertstate="firing", node="kv-1", severity="critical", state="down", zone="a"}
             value: 1
-  - name: the alert lasts between the outages of a crash loop
-    interval: 5s
-    input_series:
-      - series: quorate_node_state{node="kv-1", state="down"}
-        values: 1 0x3
-      - series: quorate_node_crash_looping{node="kv-1"}
-        values: 1x2 stale
-    alert_rule_test:
-      - alertname: NodeDown
-        eval_time: 10s
-        exp_alerts:
-          - exp_labels: { node: kv-1, state: down, severity: critical }
-            exp_annotations:
-              summary: kv-1 keeps going down.
-              description: The page of kv-1 has the evidence.
-      - { alertname: NodeDown, eval_time: 15s, exp_alerts: [] }
 `,
   NodeSuspect: `
   - name: a silence shorter than 10 s doesn’t fire, a longer one does

@@ -4,6 +4,7 @@ import {
   RESOLVE_WHEN,
   RESOLVED_REASON,
 } from '#lib/model/alerts/rule-annotations.ts';
+import { DEPLOY_MS } from '#lib/model/clusters/deploy.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { criticalLevelOf } from '#lib/model/rules/levels.ts';
 import type { LimitEvidence } from '#lib/model/risks/limit.ts';
@@ -13,12 +14,13 @@ import type { QueryResult, VectorSample } from '#lib/query/promql/value.ts';
 import type { Task } from '#lib/model/task.ts';
 
 import { endAlerts, evaluateAlerts } from './alerting.ts';
-import type { AlertTransition, Doubt, Observed, Enrich, Templates } from './alerting.ts';
-import { LIMIT_ALERTS, declarationOf } from './builtin-rules.ts';
+import type { AlertTransition, Damping, Doubt, Observed, Enrich, Templates } from './alerting.ts';
+import { LIMIT_ALERTS, OF_OUTAGES, declarationOf } from './builtin-rules.ts';
 import { conditionsOf } from './conditions.ts';
+import type { Course } from './flapping.ts';
 import { WARM_UP_MS } from './inheritance.ts';
 import { withoutName } from './labelset.ts';
-import { createLostCheck } from './lost-series.ts';
+import { createLostCheck, isRemoved } from './lost-series.ts';
 import type { Monitored } from './lost-series.ts';
 import { SampleCheck } from './missing-samples.ts';
 import type { Inheritance } from './missing-samples.ts';
@@ -64,6 +66,8 @@ export interface GroupSurroundings {
   readonly runsSince?: Ms;
   /** Absent: it isn't known, as in unit tests of rules. */
   readonly monitored?: Monitored | undefined;
+  /** Whether a maintenance explains an alert. Absent: none does. */
+  readonly isPlanned?: ((alert: Alert) => boolean) | undefined;
   /** What shows the state of the limit that an alert is about. */
   readonly limitEvidence?: ((labels: Labels) => LimitEvidence) | undefined;
   /** Absent: Quorate has never been stopped, and there are no other replicas. */
@@ -79,6 +83,8 @@ export interface RuleState {
   readonly evaluatedAt: Ms | null;
   readonly evaluationMs: Ms | null;
   readonly alerts: ReadonlyMap<string, Alert>;
+  /** For a built-in rule about outages: the recent ones, by alert id. */
+  readonly courses?: ReadonlyMap<string, Course> | undefined;
   /** The series that it wrote last. */
   readonly series: SeriesSet;
   /** For a rule with `Conditions`: the series that had data, and what decided about the identity of its alerts. */
@@ -112,6 +118,7 @@ interface Made {
   readonly samples: readonly RuleSample[] | null;
   readonly error: string | null;
   readonly present?: RuleState['present'];
+  readonly courses?: RuleState['courses'];
 }
 
 /** Evaluates the `Conditions` of an alerting rule; null: it has none. */
@@ -164,6 +171,39 @@ const doubtOf = (
   };
 };
 
+const definitionOf = (rule: Rule, { definition }: RuleState, at: Ms): Required<RuleState>['definition'] => {
+  const settings = [RESOLVE_WHEN, MISSING_DATA, CRITICAL_THRESHOLD].map((name) => rule.annotations[name]);
+  const text = JSON.stringify([rule.expr, rule.labels, settings, rule.overrides, rule.givenOverrides]);
+  return definition?.text === text ? definition : { text, changedAt: definition === undefined ? null : at };
+};
+
+/** A critical alert about a cluster has usually been sent after this time. */
+const TOLD_MS: Ms = 5000;
+
+/** Null: the rule isn't a built-in one about outages. */
+const dampingOf = (
+  rule: Rule,
+  before: RuleState,
+  { isPlanned, monitored }: GroupSurroundings,
+  isEdited: boolean,
+): Damping | null => {
+  const declared = declarationOf(rule);
+  if (declared === undefined || !OF_OUTAGES.has(declared.name)) return null;
+  const isOfNode = declared.isOfNodeState === true;
+  return {
+    courses: before.courses ?? new Map(),
+    toldAfterMs: isOfNode ? DEPLOY_MS : TOLD_MS,
+    summary: isOfNode
+      ? '{{ $labels.node }} keeps going down.'
+      : '{{ or $labels.node $labels.cluster $labels.instance $labels.service }} keeps failing.',
+    isExcused: (alert) =>
+      isEdited ||
+      isPlanned?.(alert) === true ||
+      // The labels of a scrape target may mean something else.
+      (monitored !== undefined && !('instance' in alert.labels) && isRemoved(alert, monitored)),
+  };
+};
+
 /** Evaluates a rule, or one level of an alerting rule. */
 function* makeLevel(
   rule: Rule,
@@ -197,7 +237,11 @@ function* makeLevel(
     );
     const isRepeat = around.repeatsOf?.(rule) ?? null;
     const made = yield* evaluateAlerts(
-      { ...rule, variants },
+      {
+        ...rule,
+        variants,
+        damping: dampingOf(rule, before, around, definitionOf(rule, before, at).changedAt === at),
+      },
       isRepeat === null ? vector : vector.filter(({ labels }) => !isRepeat(labels)),
       before.alerts,
       at,
@@ -243,12 +287,6 @@ function* make(
     error: low.error ?? high.error,
   };
 }
-
-const definitionOf = (rule: Rule, { definition }: RuleState, at: Ms): Required<RuleState>['definition'] => {
-  const settings = [RESOLVE_WHEN, MISSING_DATA, CRITICAL_THRESHOLD].map((name) => rule.annotations[name]);
-  const text = JSON.stringify([rule.expr, rule.labels, settings, rule.overrides, rule.givenOverrides]);
-  return definition?.text === text ? definition : { text, changedAt: definition === undefined ? null : at };
-};
 
 /** Adds their reasons to the alerts that have just resolved. */
 function* explained(rule: Rule, made: Made, facts: EndFacts): Task<Made> {
@@ -312,6 +350,7 @@ function* evaluateRule(
     series,
     present: made.samples === null ? before.present : made.present,
     definition,
+    courses: made.courses ?? before.courses,
   } as const;
   return { state, transitions: made.transitions, touched: made.touched };
 }

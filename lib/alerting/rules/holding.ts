@@ -1,6 +1,9 @@
 import type { MissingDataPolicy } from '#lib/model/alerts/rule-annotations.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { advanceCourse, resumedCourse } from './flapping.ts';
+import type { Course } from './flapping.ts';
+
 const RESOLVED_KEPT_MS = 15 * 60_000;
 
 /** After this time without data, a series counts as removed. */
@@ -22,7 +25,9 @@ export interface Holding {
   /** When the expression stopped holding, if only `keep_firing_for` keeps the alert firing. */
   readonly keptSince: Ms | null;
   /** Why and since when the alert is active although its expression doesn't hold. */
-  readonly held?: { readonly by: 'resolve-condition' | 'no-data' | 'worse'; readonly since: Ms } | undefined;
+  readonly held?:
+    | { readonly by: 'resolve-condition' | 'no-data' | 'worse' | 'flapping'; readonly since: Ms }
+    | undefined;
 }
 
 const begin = (at: Ms): Holding => ({
@@ -108,4 +113,33 @@ export const advanceBy = (
   // `keep_firing_for` doesn't apply to a series that has been missing for so long.
   const after = advance(before, reading === 'holds', at, isMissing ? { ...rule, keepFiringForMs: 0 } : rule);
   return after?.held === undefined ? after : { ...after, held: undefined };
+};
+
+/**
+ * Keeps the alert of an outage active between its returns. A pending one fires when it is back after its `for`.
+ * @param after what `advanceBy` has made of `before`
+ */
+export const dampen = (
+  known: Course | null,
+  before: Holding | null,
+  after: Holding | null,
+  reading: Reading,
+  at: Ms,
+  toldAfterMs: Ms,
+): { readonly course: Course | null; readonly holding: Holding | null } => {
+  const held = before?.held?.by === 'flapping' ? before.held : undefined;
+  const isActive = after !== null && after.state !== 'resolved';
+  // `keep_firing_for` extends an outage, but must not begin again in the calm after it.
+  const isOutage = isActive && !(held !== undefined && reading === 'ended');
+  const course = advanceCourse(known ?? (held === undefined ? null : resumedCourse(held.since)), {
+    at,
+    isOutage,
+    hasFired: before?.state === 'firing',
+    toldAfterMs,
+  });
+  if (isOutage || before === null || before.state === 'resolved') return { course, holding: after };
+  if (course?.calmMs != null)
+    return { course, holding: { ...before, keptSince: null, held: held ?? { by: 'flapping', since: at } } };
+  const end = held === undefined ? after : letGo(before, at, { forMs: 0, keepFiringForMs: 0 });
+  return { course, holding: end && { ...end, held: undefined } };
 };

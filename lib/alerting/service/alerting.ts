@@ -154,6 +154,7 @@ const createSources = (
     RuleManagerOptions,
     | 'notifications'
     | 'suppressionOf'
+    | 'isPlanned'
     | 'termsOf'
     | 'parts'
     | 'query'
@@ -298,6 +299,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     config: settings.config,
     notifications,
     suppressionOf: silences.suppressionOf.bind(silences),
+    isPlanned: (alert) => silences.withheldBy(alert, options.clock.wall()).length > 0,
     termsOf,
     parts: () => ({
       builtin: builtinGroups(monitoredSystems(projection())),

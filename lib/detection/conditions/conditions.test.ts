@@ -56,7 +56,7 @@ test('an outage leaves no share of failed checks behind', () => {
   const job = warm();
   assert.equal(job.run(20, ERROR).state, 'down');
   assert.deepEqual(job.run(5).flags, []);
-  assert.equal(job.secondsUntilDown(ERROR), 6);
+  assert.equal(job.secondsUntilDown(ERROR), 3);
 });
 
 test('a node is slow by its own past and its peers, or if it takes longer than its interval', () => {
@@ -81,10 +81,12 @@ test('conditions outlast a restart of the monitor, and end when checks have show
   }
 });
 
-test('a crash loop is unstable from its second outage until the node has kept running', () => {
+test('a crash loop is unstable from its fifth outage until the node has kept running', () => {
   const job = warm();
-  job.run(5, REFUSED);
-  assert.deepEqual([job.run(12).state, job.node().flags], ['up', []]);
+  for (let i = 0; i < 4; i += 1) {
+    job.run(5, REFUSED);
+    assert.deepEqual([job.run(12).state, job.node().flags], ['up', []]);
+  }
   for (let i = 0; i < 10; i += 1) {
     assert.equal(job.run(5, REFUSED).state, 'down');
     assert.deepEqual([job.run(12).state, job.node().flags], ['recovering', ['flapping', 'unstable']]);
@@ -93,11 +95,11 @@ test('a crash loop is unstable from its second outage until the node has kept ru
   assert.deepEqual([job.run(20).state, job.node().flags], ['up', []]);
 });
 
-test('only a crash loop keeps a node that responds critical, and only until it has run for half a minute', () => {
+test('a node is in a crash loop from its fourth long outage, until it has run for half a minute', () => {
   const job = warm();
   const looping = [1, 2, 3, 4].map(() => {
     job.run(25);
-    job.run(3, REFUSED);
+    job.run(20, REFUSED);
     job.run(20);
     return job.valueOf('quorate_node_crash_looping');
   });
@@ -109,10 +111,10 @@ test('only a crash loop keeps a node that responds critical, and only until it h
   );
 });
 
-test('a node that fails again within half a minute is in a crash loop from its second outage', () => {
+test('a node that fails again within half a minute of a long outage is in a crash loop', () => {
   const job = warm();
   const looping = [1, 2].map(() => {
-    job.run(5, REFUSED);
+    job.run(20, REFUSED);
     job.run(12);
     return job.valueOf('quorate_node_crash_looping');
   });
@@ -146,11 +148,11 @@ test('restarts that are too quick for an outage make a node unstable, but not in
   for (const nodes of [[], ['h:1']]) {
     const job = warm();
     job.step({ kind: 'maintained', nodes });
-    for (const incarnation of [1, 2, 3, 4])
+    for (const incarnation of [1, 2, 3, 4, 5, 6])
       job.run(15, { ...OK, body: Buffer.from(JSON.stringify({ incarnation })) });
     assert.deepEqual(
       job.node().conditions,
-      nodes.length === 0 ? [{ kind: 'restarts', count: 3 }] : undefined,
+      nodes.length === 0 ? [{ kind: 'restarts', count: 5 }] : undefined,
     );
   }
 });

@@ -19,13 +19,14 @@ export class Conditions {
   isNotReady = false;
 
   /** @param restored those from before our restart @param now monotonic */
-  constructor({ etaMs, allowedMs = 0 }: NodePlan, restored: readonly NodeCondition[], now: Ms) {
+  constructor({ etaMs, allowedMs = 0, isCheck }: NodePlan, restored: readonly NodeCondition[], now: Ms) {
     const lateMs = Math.max(MIN_LATE_MS, etaMs, allowedMs);
     this.errors = new ErrorRate(restored.find((each) => each.kind === 'errors') ?? null, now);
     this.slowness = new Slowness(etaMs, lateMs, restored.find((each) => each.kind === 'slow') ?? null, now);
     this.stability = new Stability(
       etaMs,
       restored.find((each) => each.kind === 'flapping' || each.kind === 'restarts') ?? null,
+      isCheck,
     );
   }
 

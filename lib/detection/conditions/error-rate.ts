@@ -41,8 +41,12 @@ export class ErrorRate {
     this.#clean = 0;
   }
 
-  /** @param wasOutage whether the node was down since its last success */
-  succeeded(at: Ms, wasOutage: boolean): void {
+  /**
+   * @param wasOutage whether the node was down since its last success
+   * @param wasRepeated whether its failures were one check and its repeats
+   */
+  succeeded(at: Ms, wasOutage: boolean, wasRepeated: boolean): void {
+    if (wasRepeated) this.#run = Math.min(1, this.#run);
     if (this.#run > 0 && !wasOutage) this.#endRun();
     this.#run = 0;
     this.#checks += 1;

@@ -1,3 +1,4 @@
+import { DEPLOY_MS } from '#lib/model/clusters/deploy.ts';
 import type { ConditionOf } from '#lib/model/clusters/node-condition.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -9,6 +10,8 @@ const MAX_RUN_MS: Ms = 300_000;
 const MIN_STABLE_MS: Ms = 30_000;
 /** Fewer failures in a row may be restarts by hand, which say nothing about the next minutes. */
 export const CRASH_LOOP = 4;
+/** More short outages of a check in a row are no deploys. */
+const MAX_DEPLOYS = 4;
 /** Another endpoint may report a restart this long after the heartbeats have returned. */
 const SAME_RESTART_MS: Ms = 20_000;
 
@@ -22,6 +25,10 @@ export class Stability {
   /** Null: it is stable. */
   condition: Instability | null;
   readonly #etaMs: Ms;
+  readonly #isCheck: boolean;
+  /** Whether it is a check, and all of its last outages were as short as a deploy. */
+  #mayBeDeploys: boolean;
+  #downAt: Ms = -Infinity;
   #outages = 0;
   #restarts = 0;
   /** For how long it ran before each of its last failures. */
@@ -33,8 +40,11 @@ export class Stability {
   #mayReportRestart = false;
 
   /** @param restored the condition before our restart, which lasts until the node has run for a while */
-  constructor(etaMs: Ms, restored: Instability | null) {
-    this.#etaMs = etaMs;
+  constructor(etaMs: Ms, restored: Instability | null, isCheck = false) {
+    // A check is repeated around its outages, so its interval doesn't blur them.
+    this.#etaMs = isCheck ? 0 : etaMs;
+    this.#isCheck = isCheck;
+    this.#mayBeDeploys = isCheck && restored === null;
     this.condition = restored;
     if (restored === null) return;
     this.#backAt = Infinity;
@@ -47,7 +57,9 @@ export class Stability {
     const runMs = this.#endRun(at);
     this.#outages += 1;
     this.#backAt = Infinity;
+    this.#downAt = at;
     this.#mayReportRestart = true;
+    if (this.#areDeploys()) return;
     if (this.#outages >= 2 && (runMs < RELAPSE_MS || this.#outages + this.#restarts >= MIN_COUNT))
       this.condition = { kind: 'flapping', count: this.#outages };
   }
@@ -60,7 +72,7 @@ export class Stability {
     this.#endRun(at);
     this.#restarts += 1;
     this.#backAt = at;
-    if (this.#restarts >= MIN_COUNT && this.condition?.kind !== 'flapping')
+    if (this.#restarts >= MIN_COUNT && !this.#areDeploys() && this.condition?.kind !== 'flapping')
       this.condition = { kind: 'restarts', count: this.#restarts };
   }
 
@@ -73,6 +85,7 @@ export class Stability {
 
   heard(at: Ms): void {
     this.#heardAt = at;
+    if (this.#backAt === Infinity && at - this.#downAt > DEPLOY_MS) this.#mayBeDeploys = false;
     this.#backAt = Math.min(this.#backAt, at);
     if (this.condition === null) return;
     if (at - this.#backAt >= Math.max(MIN_STABLE_MS, 2 * Math.max(this.#etaMs, ...this.#runsMs)))
@@ -85,6 +98,10 @@ export class Stability {
     return this.condition?.kind === 'flapping' && isLoop && this.#heardAt - this.#backAt < MIN_STABLE_MS;
   }
 
+  #areDeploys(): boolean {
+    return this.#mayBeDeploys && this.#outages + this.#restarts <= MAX_DEPLOYS;
+  }
+
   #endRun(at: Ms): Ms {
     const runMs = Math.max(0, at - this.#backAt);
     const maxMs = Math.max(MAX_RUN_MS, 10 * this.#etaMs);
@@ -92,6 +109,7 @@ export class Stability {
       this.#runsMs = [...this.#runsMs, Math.min(runMs, maxMs)].slice(-MIN_COUNT);
     else {
       this.#runsMs = [];
+      this.#mayBeDeploys = this.#isCheck;
       this.#outages = 0;
       this.#restarts = 0;
     }

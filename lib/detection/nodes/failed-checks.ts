@@ -42,6 +42,8 @@ export interface FailedChecks {
   readonly last: ProbeAnswer;
   readonly sign: Sign;
   readonly count: number;
+  /** When the first one ended, or was overdue. */
+  readonly since: Ms;
   /** Whether nothing has come back from any of them, not even a refusal. */
   readonly isSilence: boolean;
   readonly wasHostLost: boolean;
@@ -81,6 +83,7 @@ export const withFailedCheck = (before: FailedChecks | null, last: ProbeAnswer):
     last,
     sign,
     count: (before?.count ?? 0) + 1,
+    since: before?.since ?? last.monoAt,
     isSilence: sign === 'nothing' && before?.isSilence !== false,
     wasHostLost: last.isHostLost === true || before?.wasHostLost === true,
     wasRefused: sign === 'refused' || (!isAnswered && before?.wasRefused === true),

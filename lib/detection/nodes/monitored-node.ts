@@ -122,6 +122,8 @@ export const elapsedSilenceMs = (entry: MonitoredNode, at: Ms): Ms | null => {
   const heardAt = runtime.plan.via === undefined ? runtime.lastHeard() : null;
   const judgedMs = runtime.silenceMs(at);
   const isCounted = heardAt !== null && at - heardAt - (judgedMs ?? 0) <= COUNTED_PAUSE_MS;
+  // Nothing says that a check failed in the long interval before it first did.
+  if (runtime.uncheckedMs() > 0) return unwitnessedMs(entry, at) ?? Math.max(1, runtime.failingMs(at) ?? 0);
   return unwitnessedMs(entry, at) ?? (isCounted ? at - heardAt : judgedMs);
 };
 

@@ -21,7 +21,8 @@ import { askPeers, withOwnDelays } from './own-delays.ts';
 import type { Output } from '../output.ts';
 import type { SelfMonitoring } from '../self/self-monitoring.ts';
 import { probeKey } from '../plan-endpoints.ts';
-import { CONFIRM_MS, takeFailure, takeResponse } from './probe-results.ts';
+import { takeFailure, takeResponse } from './probe-results.ts';
+import { CONFIRM_MS, isRare, recheckAfterMs } from './repeats.ts';
 import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
 import { isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
@@ -146,7 +147,7 @@ const keepHistory = (entry: MonitoredNode, level: number | null, isDue: boolean)
 /** Notes for how long rounds can leave a node out. */
 const postpone = (due: DueNodes, entry: MonitoredNode): void => {
   const { runtime } = entry;
-  const heardAt = entry.decision.state === 'up' ? runtime.lastHeard() : null;
+  const heardAt = entry.decision.state === 'up' && runtime.uncheckedMs() === 0 ? runtime.lastHeard() : null;
   const isShown =
     entry.isCalm &&
     entry.shownPhi === 0 &&
@@ -292,6 +293,10 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     if (answer.outcome === 'ok') {
       takeResponse(options, entry, answer);
       heard(entry, answer.monoAt, incarnationOf(answer), at);
+      const afterMs = isRare(entry.runtime.plan)
+        ? recheckAfterMs(entry.runtime.backMs(answer.monoAt))
+        : Infinity;
+      if (afterMs < spec.intervalMs) output.request(spec.key, afterMs);
     } else if (answer.isPaused === true) {
       // Checks that weren't sent didn't fail.
       if (entry.runtime.last()?.error !== answer.error) entry.runtime.record(answer);

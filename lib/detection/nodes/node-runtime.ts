@@ -22,8 +22,9 @@ import type { FailedChecks, Sign } from './failed-checks.ts';
 import { shiftedChecks } from './observation.ts';
 import type { Observation } from './observation.ts';
 import { ProbeLog } from './probe-log.ts';
-import { silenceLimit } from './silence-limit.ts';
-import type { SilenceLimit } from './silence-limit.ts';
+import { isRare, WATCHED_MS } from './repeats.ts';
+import { silenceLimit, unansweredLimitMs } from './silence-limit.ts';
+import type { Confirmation, SilenceLimit } from './silence-limit.ts';
 import type { Trace } from './trace.ts';
 import { createVerdict } from './verdict.ts';
 import type { Decision, Verdict } from './verdict.ts';
@@ -36,6 +37,8 @@ const BEGAN = 'began ';
 const SAME_START_MS = 1500;
 /** Checks may fail for this long while a process starts or reloads. */
 const GLITCH_MS = 5000;
+/** The repeats of a check confirm its wrong answers: three in a row, even if the last is a little early. */
+const CONFIRMED_MS = 1800;
 /** Fewer wrong answers in a row raise no suspicion. */
 const SUSPICIOUS_RUN = 3;
 const NO_HEARTBEAT: CheckFailure = { kind: 'unheard', error: '' };
@@ -104,6 +107,8 @@ export class NodeRuntime {
   /** Since when a first heartbeat has been expected. */
   #expectedSince: Ms;
   #failed: FailedChecks | null = null;
+  /** When its check first succeeded after its last outage. */
+  #returnedAt: Ms = -Infinity;
   /** Stands until the next probe or heartbeat. */
   #restoredFailure: CheckFailure | undefined;
   /** Why its check has stopped. It stands until the node is heard or down. */
@@ -146,9 +151,18 @@ export class NodeRuntime {
     const restarted = reported !== null && reported.id !== null && known !== null && reported.id !== known;
     // Only a silence of a process that kept running is a gap. A wrong answer or a refusal isn't.
     const isGap = this.#failed === null || (this.#failed.isSilence && this.#state !== 'unknown');
-    if (learn && this.#hasLearned && isGap && !restarted && !this.isMaintained) this.#learn(at);
+    // Repeats come at other times than the interval.
+    const isRepeat = isRare(this.plan) && at - this.#returnedAt < WATCHED_MS + this.plan.etaMs;
+    if (learn && this.#hasLearned && isGap && !restarted && !isRepeat && !this.isMaintained) this.#learn(at);
+    const isWrongCheck = (ms: Ms): boolean => this.plan.isCheck === true && this.#isWrongFor(ms);
+    const wasAway = this.#state === 'down' || this.#isCrashTolerated;
+    if (wasAway || isWrongCheck(CONFIRMED_MS)) this.#returnedAt = at;
+    // A few wrong answers make a check down, but may also be the first of a share that fails.
+    const isGlitch =
+      this.#failed?.answeringSince != null && this.#awayMs(at) <= GLITCH_MS && !this.#isCrashed;
+    const wasOutage = (wasAway && !isGlitch) || isWrongCheck(GLITCH_MS);
     const { errors, stability } = this.conditions;
-    errors.succeeded(at, this.#state === 'down' || this.#isCrashTolerated || !this.#hasLearned);
+    errors.succeeded(at, wasOutage || !this.#hasLearned, isRare(this.plan));
     if (this.#isCrashTolerated && !this.isMaintained) stability.returnedInTime(at);
     if (restarted && !this.isMaintained) stability.restarted(at);
     stability.heard(at);
@@ -255,7 +269,7 @@ export class NodeRuntime {
     this.#failed = withFailedCheck(this.#failed, answer);
     if (!this.#evidence.outcome(answer.monoAt, answer.outcome, hostAnswers) || isWitnessed) return false;
     this.#isCrashTolerated =
-      this.#state !== 'down' && this.unheardMs(answer.monoAt) < this.detection.tolerateMs;
+      this.#state !== 'down' && this.#awayMs(answer.monoAt) < this.detection.tolerateMs;
     if (this.#isCrashTolerated) return true;
     this.#isCrashed = true;
     this.#verdict.crashed(answer.monoAt);
@@ -270,6 +284,22 @@ export class NodeRuntime {
   /** How many probes have failed since its last heartbeat. */
   failures(): number {
     return this.#failed?.count ?? 0;
+  }
+
+  /** For how long its probes have failed; null: the last one didn't. */
+  failingMs(at: Ms): Ms | null {
+    return this.#failed === null ? null : this.#silence(this.#failed.since, at);
+  }
+
+  /** For how long it has been back from its last outage. */
+  backMs(at: Ms): Ms {
+    return at - this.#returnedAt;
+  }
+
+  /** For a check with a long interval, how much of its silence passed before it first failed. Otherwise 0. */
+  uncheckedMs(): Ms {
+    if (!isRare(this.plan) || this.#failed === null || Number.isNaN(this.#lastHeard)) return 0;
+    return Math.max(0, this.#failed.since - this.#lastHeard);
   }
 
   /** What its last probe shows; null: it didn't fail. */
@@ -430,12 +460,27 @@ export class NodeRuntime {
     return this.isMissedByPeers ? Math.max(silenceMs, this.#waited(since, at, this.plan)) : silenceMs;
   }
 
+  /** For how long it is known to have been away. */
+  #awayMs(at: Ms): Ms {
+    return (isRare(this.plan) ? this.failingMs(at) : null) ?? this.unheardMs(at);
+  }
+
+  /** Whether it has given nothing but wrong answers for this long, and for more than its share of errors explains. */
+  #isWrongFor(ms: Ms): boolean {
+    const failed = this.#failed;
+    if (failed?.answeringSince == null || this.conditions.errors.isRunLikely()) return false;
+    return failed.last.monoAt - failed.answeringSince >= ms;
+  }
+
   /** Learns the gap that ends now, also if it made the node down: that verdict was false. */
   #learn(at: Ms): void {
     const { etaMs } = this.plan;
     const gapMs = this.#silence(this.#lastHeard, at);
     // The interval before an extra probe is not a heartbeat period, nor is one of a cluster at the fast pace.
     if (gapMs < etaMs * (this.plan.peerSilenceMs === undefined ? 0.5 : 0.9)) return;
+    // That was an outage, however short it is beside the interval.
+    if (isRare(this.plan) && this.#state === 'down' && this.#awayMs(at) >= this.detection.maxSilenceMs)
+      return;
     if (gapMs >= 2 * etaMs) {
       this.pool.gaps.add(gapMs);
       if (this.#state === 'down' && gapMs >= this.detection.maxSilenceMs) return;
@@ -460,10 +505,24 @@ export class NodeRuntime {
 
   #isOverdue(at: Ms): boolean {
     const silenceMs = this.silenceMs(at) ?? 0;
+    if (isRare(this.plan) && this.#failed !== null && this.lastHeard() !== null)
+      return this.#isUnanswered(at, this.#failed);
     if (silenceMs < 2 * this.plan.etaMs) return false;
     const limitMs = this.#downAfter().silenceMs;
     if (silenceMs >= Math.max(limitMs, this.detection.maxSilenceMs)) return true;
     return (this.#quietMs(at) ?? 0) >= limitMs;
+  }
+
+  /** Whether the repeats of a check with a long interval have failed for long enough, whatever came back. */
+  #isUnanswered(at: Ms, failed: FailedChecks): boolean {
+    const limitMs = this.#unansweredLimitMs(confirmationOf(failed));
+    if (failed.count < 2) return this.#awayMs(at) >= Math.max(limitMs, this.plan.etaMs);
+    const quietMs = this.#silence(Math.max(failed.since, failed.answeredAt), at);
+    return quietMs >= limitMs || this.#awayMs(at) >= Math.max(limitMs, this.detection.maxSilenceMs);
+  }
+
+  #unansweredLimitMs(confirmation: Confirmation): Ms {
+    return unansweredLimitMs(this.plan, this.detection, this.#suspicion, this.pool, confirmation);
   }
 
   /** Whether it keeps giving wrong answers, or its first heartbeat is overdue. */
@@ -471,9 +530,8 @@ export class NodeRuntime {
     const { maxSilenceMs, tolerateMs } = this.detection;
     const { etaMs, liveness, address } = this.plan;
     const failed = this.#failed;
-    const wrongMs = failed?.answeringSince == null ? 0 : failed.last.monoAt - failed.answeringSince;
-    if (wrongMs >= Math.max(GLITCH_MS, 2 * etaMs, tolerateMs) && !this.conditions.errors.isRunLikely())
-      return true;
+    const glitchMs = this.plan.isCheck === true ? CONFIRMED_MS : Math.max(GLITCH_MS, 2 * etaMs);
+    if (this.#isWrongFor(Math.max(glitchMs, tolerateMs))) return true;
     // A member without an address can't be checked.
     if (this.lastHeard() !== null || address === null) return false;
     if (liveness === null) return this.unheardMs(at) >= Math.max(maxSilenceMs, tolerateMs, 2 * etaMs);
@@ -504,6 +562,10 @@ export class NodeRuntime {
   }
 
   #downAfter(confirmation = confirmationOf(this.#failed)): SilenceLimit {
+    if (isRare(this.plan) && confirmation !== 'none') {
+      const beforeMs = this.#failed === null ? this.plan.etaMs : this.uncheckedMs();
+      return { silenceMs: beforeMs + this.#unansweredLimitMs(confirmation), by: 'confirmation' };
+    }
     return silenceLimit(this.plan, this.detection, this.#suspicion, this.pool, confirmation);
   }
 

@@ -22,6 +22,7 @@ export interface Observations {
 export const shiftedChecks = (failed: FailedChecks, byMs: Ms): FailedChecks => ({
   ...failed,
   last: { ...failed.last, monoAt: failed.last.monoAt + byMs },
+  since: failed.since + byMs,
   answeringSince: failed.answeringSince === null ? null : failed.answeringSince + byMs,
   answeredAt: failed.answeredAt + byMs,
 });

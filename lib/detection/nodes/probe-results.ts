@@ -8,12 +8,12 @@ import { isWrongAnswer } from './failed-checks.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 import type { EvaluatorOptions } from './node-evaluator.ts';
 import type { NodeRegistry } from './node-registry.ts';
+import { CONFIRM_MS, isRare, repeatAfterMs } from './repeats.ts';
 
-export const CONFIRM_MS = 250;
 /** A dying process resets a few connections before its port closes. If there are more resets, it isn't dying. */
 const CONFIRM_RESETS = 10;
 const HOST_ANSWERS_MS = 3000;
-/** A failed check is repeated after this time, and after twice as long each further time. */
+/** A failed probe of a member is repeated after this time, and after twice as long each further time. */
 const RETRY_MS = 1000;
 const MAX_COMPARED_PEERS = 20;
 
@@ -65,7 +65,7 @@ const isClientError = (
   );
 };
 
-/** Records a failed probe, and requests those that confirm it. @returns whether the process is certainly gone */
+/** Records a failed probe, and requests those that confirm it. @returns whether it may be down now */
 export const takeFailure = (
   options: EvaluatorOptions,
   entry: MonitoredNode,
@@ -89,11 +89,15 @@ export const takeFailure = (
   const isRefusalProof =
     hasClosed || answer.isHeldWorking === true || (!isSeed && hostAnswers(registry, entry, monoAt));
   const isProved = runtime.failed(answer, isRefusalProof, witnessed !== null);
-  if (entry.decision.state === 'down' || isProved) return isProved;
+  const isDown = entry.decision.state === 'down';
+  const isOpen = !isDown && !isProved;
   const retryMs = RETRY_MS * 2 ** (runtime.failures() - 1);
-  if (outcome === 'reset' && entry.resets <= CONFIRM_RESETS) output.request(spec.key, 10, true);
-  else if (outcome === 'refused' && !isSeed && witnessed !== 'heard')
+  if (isOpen && outcome === 'reset' && entry.resets <= CONFIRM_RESETS) output.request(spec.key, 10, true);
+  else if (isOpen && outcome === 'refused' && !isSeed && witnessed !== 'heard')
     output.request(spec.key, CONFIRM_MS, true);
-  else if (retryMs < spec.intervalMs / 2) output.request(spec.key, retryMs, true);
-  return false;
+  else if (isRare(runtime.plan)) {
+    const afterMs = repeatAfterMs(answer, runtime.failingMs(monoAt) ?? 0, runtime.detection.tolerateMs);
+    if (afterMs < spec.intervalMs) output.request(spec.key, afterMs, true);
+  } else if (isOpen && retryMs < spec.intervalMs / 2) output.request(spec.key, retryMs, true);
+  return isProved || (runtime.plan.isCheck === true && !isDown);
 };

@@ -63,3 +63,19 @@ export const silenceLimit = (
   atLeast(Math.max(tolerateMs, (confirmation === 'none' ? 2.5 : 2) * etaMs));
   return limit;
 };
+
+/** For how long the repeats of a check must go unanswered. Its interval has no part in that. */
+export const unansweredLimitMs = (
+  { allowedMs = 0 }: Pick<NodePlan, 'allowedMs'>,
+  { tolerateMs, maxSilenceMs }: DetectionConfig,
+  { downLimit }: Suspicion,
+  { lateness, unreachable }: Pool,
+  confirmation: Confirmation,
+): Ms => {
+  const seenMs = (seen: LatenessPool): Ms => HEADROOM * seen.reachedBy(lateness.count() * 10 ** -downLimit);
+  const limitMs =
+    confirmation === 'host-lost'
+      ? Math.max(LOST_MS, seenMs(unreachable))
+      : Math.max(PAUSE_MS, seenMs(lateness), allowedMs);
+  return Math.max(tolerateMs, Math.min(maxSilenceMs, limitMs));
+};

@@ -53,9 +53,9 @@ const play = async (stage: Stage, death: string, { end, pageMs }: Death): Promis
   const said = await verdict();
   report(`${death}: verdict before`, said, said.includes('certificate'));
 
-  const [before, from] = [pages(), Date.now()];
+  const [before, from] = [pages('warning'), Date.now()];
   await end(operator.hostOf(member));
-  const [, isPaged] = await awaitText(async () => pages().replace(before, ''), /NodeDown/, pageMs);
+  const [, isPaged] = await awaitText(async () => pages('warning').replace(before, ''), /NodeDown/, pageMs);
   report(`${death}: NodeDown`, `after ${Math.round((Date.now() - from) / 1000)} s`, isPaged);
 };
 

@@ -43,6 +43,7 @@ export interface RuleManagerOptions extends TransitionStoreOptions {
   readonly variantsOf?: GroupSurroundings['variantsOf'];
   readonly repeatsOf?: GroupSurroundings['repeatsOf'];
   readonly monitored?: () => Monitored;
+  readonly isPlanned?: GroupSurroundings['isPlanned'];
   readonly limitEvidence?: GroupSurroundings['limitEvidence'];
   /** Absent: there are no other replicas. */
   readonly duty?: Duty | undefined;
@@ -304,6 +305,7 @@ export class RuleManager {
         repeatsOf: this.#options.repeatsOf,
         inheritance: this.#inheritance,
         monitored: this.#options.monitored?.(),
+        isPlanned: this.#options.isPlanned,
         limitEvidence: this.#options.limitEvidence,
         sourcesOf: (metric) => sourcesIn(this.#rules.values(), metric),
         runsSince: this.#schedule.runsSince(),

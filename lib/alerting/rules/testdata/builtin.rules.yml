@@ -3,11 +3,11 @@ groups:
     interval: 5s
     rules:
       - alert: NodeDown
-        expr: quorate_node_state{state="down"} == 1 or (quorate_node_state{state="down"} and on (node) quorate_node_crash_looping == 1)
+        expr: quorate_node_state{state="down"} == 1
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} {{ if eq $value 1.0 }}is down{{ else }}keeps going down{{ end }}."
+          summary: "{{ $labels.node }} is down."
           description: The page of {{ $labels.node }}{{ with $labels.zone }} in zone {{ . }}{{ end }} has the evidence.
       - alert: NodeSuspect
         expr: quorate_node_state{state="suspect"} == 1 unless on (node) quorate_node_withheld == 1

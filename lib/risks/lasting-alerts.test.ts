@@ -194,7 +194,13 @@ test('the one page of an export lasts while its mounts come and go, also after a
     world.evidenceOf({ ...world.limits()[0]?.reading.labels, alertname: 'LimitImminent' }),
     'other-hosts',
   );
-  world.run(6, () => exported(0.5, ['c', 'd']));
+  // The rules end it only if the reading that shows room still has its labels.
+  const named = world.limits().map(({ reading }) => reading.key);
+  world.run(0.25, () => exported(0.5, ['c', 'd']));
+  assert.deepEqual(
+    world.limits().map(({ reading }) => reading.key),
+    named,
+  );
   assert.deepEqual(world.pages(), ENDED);
 });
 

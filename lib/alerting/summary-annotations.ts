@@ -3,9 +3,6 @@ import { withoutLabel } from '#lib/messages/message.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Text } from '#lib/model/text.ts';
 
-/** The annotations of a summary, and their labels in messages. */
-const LINES = { impact: 'Impact', cause: 'Cause', next_step: 'Next' };
-
 /** A summary as the annotations `impact`, `cause` and `next_step`. Those with nothing to say are left out. */
 export const summaryAnnotations = (
   { impact, cause, next }: Pick<Summary, 'impact' | 'cause' | 'next'>,
@@ -15,10 +12,4 @@ export const summaryAnnotations = (
     Object.entries({ impact, cause, next_step: next === null ? [] : [withoutLabel(next)] }).flatMap(
       ([name, texts]) => (texts.length === 0 ? [] : [[name, texts.map((text) => render(text)).join(' ')]]),
     ),
-  );
-
-/** Those annotations as labelled lines. */
-export const summaryLines = (annotations: Labels): string[] =>
-  Object.entries(LINES).flatMap(([name, label]) =>
-    annotations[name] === undefined ? [] : `${label}: ${annotations[name]}`,
   );

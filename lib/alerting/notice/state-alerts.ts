@@ -28,7 +28,7 @@ export const isCheck = ({ system, members }: ClusterStatus): boolean =>
   system === 'heartbeats' && members.length === 1;
 
 /** The most severe first, and among those an outage. */
-export const worstFirst = (a: RoutedAlert, b: RoutedAlert): number =>
+const worstFirst = (a: RoutedAlert, b: RoutedAlert): number =>
   severityRank(b) - severityRank(a) || Number(isOutage(b)) - Number(isOutage(a));
 
 /** None without alerts. */

@@ -60,7 +60,7 @@ test('loads the receivers of an alertmanager.yml', () => {
     [
       ['webhook', true, 'http://127.0.0.1:8080/hook'],
       ['slack', true, 'https://hooks.slack.com/services/T0/B0/GLOBAL'],
-      ['slack', false, 'https://hooks.slack.com/services/T0/B0/FILE'],
+      ['slack', true, 'https://hooks.slack.com/services/T0/B0/FILE'],
       ['discord', true, 'https://discord.com/api/webhooks/1/X'],
       ['msteams', true, 'https://prod-1.logic.azure.com/workflows/X'],
       ['telegram', true, 'https://telegram.example'],
@@ -195,4 +195,23 @@ test('a setting that doesn’t act is reported, and fails the check if messages 
 
 test('a wrong entry makes the file invalid', () => {
   assert.ok(!load('route: { receiver: ops }\nreceivers: [{ name: ops, webex_configs: [{}] }]').ok);
+});
+
+test('a chat is told of ends by default, unless it has texts of its own or is in an alertmanager.yml', () => {
+  const api_url = 'http://127.0.0.1:1/';
+  const notify = {
+    route: { receiver: 'a' },
+    receivers: [{ name: 'a', slack_configs: [{ api_url }, { api_url, text: 'Down!' }] }],
+  };
+  writeFileSync(path.join(folder, 'ends.yml'), JSON.stringify(notify));
+  const told = [{ notify }, { alertmanager_config_file: 'ends.yml' }].map((config) => {
+    const loaded = loadConfig(JSON.stringify(config), path.join(folder, 'quorate.yml'));
+    return (
+      loaded.ok && loaded.config.notify?.receivers[0]?.integrations.map(({ sendResolved }) => sendResolved)
+    );
+  });
+  assert.deepEqual(told, [
+    [true, false],
+    [false, false],
+  ]);
 });

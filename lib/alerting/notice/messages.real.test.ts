@@ -41,8 +41,8 @@ test(
       );
       return `${title}\n${text}`;
     };
-    const state = () => product.get<{ level: string; leader: { node: string } }>('/api/clusters/billing');
-    await eventually('it is healthy', async () => (await state()).level === 'healthy');
+    const state = () => product.get<{ verdict: { level: string } }>('/api/clusters/billing');
+    await eventually('it is healthy', async () => (await state()).verdict.level === 'healthy');
     const { leader } = (await etcd.statement(etcd.members[0] ?? assert.fail())) ?? assert.fail();
     const [first = '', second = ''] = etcd.members.map(({ name }) => name).filter((name) => name !== leader);
 

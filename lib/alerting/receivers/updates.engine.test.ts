@@ -25,7 +25,7 @@ for (const kind of ['telegram', 'discord', 'slack', 'googlechat', 'ntfy'] as con
     const second = await send(kind, chat.settings[kind], flood('满'), first);
     const third = await send(kind, chat.settings[kind], firing, second);
     assert.deepEqual(chat.versions(), [3]);
-    assert.match(JSON.stringify(chat.posts.get('1')?.at(-1)), /DiskFull/);
+    assert.match(JSON.stringify(chat.posts.get('1')?.at(-1)), /Disk .*full/);
     assert.deepEqual([first.post?.isUpdate, third.post?.isUpdate], [false, true]);
   });
 

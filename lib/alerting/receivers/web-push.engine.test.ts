@@ -45,7 +45,7 @@ test('a message is signed, encrypted for the browser, and replaced by its resolu
   const [first, second] = service.received;
   assert.partialDeepStrictEqual(JSON.parse(first?.text ?? ''), {
     title: '🔴 Critical: kv-1 is down <1 min & counting (+1 more)',
-    text: 'kv-1 is down <1 min & counting\nDisk *full* on [kv-2]',
+    text: '🔴 Critical: Disk *full* on [kv-2]',
     token: 'a.b.c',
   });
   assert.deepEqual([first?.headers.urgency, second?.headers.urgency], ['high', 'normal']);

@@ -19,7 +19,9 @@ export const previewMessage = async (
   const alert = await live().rules.example(example, signal);
   const { message, notice } = testMessage({ name: '' }, 'preview', 0, '', alert);
   const texts = textsOf(notice, message);
-  return { ...alert, title: texts.title, text: texts.plain(MAX_CHARACTERS) };
+  // A real message has its links where this one would repeat the title.
+  const text = texts.plain(MAX_CHARACTERS);
+  return { ...alert, title: texts.title, text: text === notice.topics[0]?.title ? '' : text };
 };
 
 /** Sends that message under another name, so that neither people nor programs take it for the real alert. */

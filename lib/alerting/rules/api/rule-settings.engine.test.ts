@@ -123,13 +123,16 @@ test('the message of a draft can be read, and sent as a test that isn’t taken 
   const { title, text, labels } = await read(RuleMessageSchema, 'POST /api/rules/message', { body });
   assert.deepEqual(
     [title, text, labels.severity],
-    ['[FIRING:1] draft (db)', 'draft on db: 93%, above 90%.', 'critical'],
+    ['🔴 Critical: draft on db: 93%, above 90%', '', 'critical'],
   );
   assert.ok(
     (await read(ReceiverTestSchema, 'POST /api/rules/message/test', { body: { ...body, receiver: 'team' } }))
       .ok,
   );
-  assert.deepEqual([sent('draft'), sent('Test of draft')], [[], [`firing critical Test: ${text}`]]);
+  assert.deepEqual(
+    [sent('draft'), sent('Test of draft')],
+    [[], ['firing critical Test: draft on db: 93%, above 90%.']],
+  );
   await assertRejected([
     [
       'POST /api/rules/message/test',

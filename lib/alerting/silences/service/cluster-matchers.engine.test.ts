@@ -80,20 +80,22 @@ test('an alert stored without clusters keeps its route and labels; the next one 
   const id = await silence(second, 'cluster="a"');
   assert.deepEqual(second.states(), ['NodeDown suppressed']);
   await second.alerting.alerts.expire({ id, expected: null, actor: 'me' });
-  await change(second, 0, 2);
-  await change(second, 1, 3);
-  await change(second, 0, 4);
+  await change(second, 1, 2); // the end of its silence sends it again
+  await change(second, 0, 3);
+  await change(second, 1, 4);
+  await change(second, 0, 5);
   await second.stop();
   assert.deepEqual(
     messages.map(({ receiver, status, commonLabels }) => [receiver, status, commonLabels.cluster]),
     [
+      ['rest', 'firing', undefined],
       ['rest', 'firing', undefined],
       ['rest', 'resolved', undefined],
       ['team', 'firing', 'a'],
       ['team', 'resolved', 'a'],
     ],
   );
-  for (const { commonAnnotations } of messages.slice(2)) {
+  for (const { commonAnnotations } of messages.slice(3)) {
     assert.equal(commonAnnotations.summary, 'one is down. Waiting for the first heartbeat from a.');
     assert.equal(commonAnnotations.runbook_url, 'http://127.0.0.1:9320/runbooks?alert=NodeDown#NodeDown');
   }

@@ -5,7 +5,14 @@ import { severityOf } from '../rules/severity-label.ts';
 import { escalatesAt, isWithheld } from './escalation.ts';
 import type { ResponseChecks } from './escalation.ts';
 import { severityRank } from './message-severity.ts';
-import { isReportedIn, knowsFiring, latestDelivery, rangAt, reportedIn } from './notification-log.ts';
+import {
+  isBeingTold,
+  isReportedIn,
+  knowsFiring,
+  latestDelivery,
+  rangAt,
+  reportedIn,
+} from './notification-log.ts';
 import type { Delivery, NotificationLogEntry } from './notification-log.ts';
 import { coverOf, isImplied, rankOf } from './reported.ts';
 import type { Resolution, Resolutions } from './resolutions.ts';
@@ -223,12 +230,25 @@ export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
 export const noteUntold = (group: Group, alert: RoutedAlert, checks: AlertChecks): void => {
   const { id, startsAt, endsAt } = alert;
   if (endsAt === null || !isUrgent(alert, checks) || isReportedIn(group.memory, id)) return;
+  if (isBeingTold(group.memory, id)) return;
   const isHeld =
     checks.isMuted(alert, startsAt) ||
     isDeferred(alert, checks, startsAt) ||
     isMutedAt(group.route, startsAt);
   const isNotable = endsAt >= readyAt(group.route, alert) || didHarm(alert);
   if (isNotable && !isHeld && coverOf(group, alert).length === 0) group.untold.add(id);
+};
+
+/** Notes the critical alerts that have ended, and of which a message that is withdrawn would have been the first to tell. */
+export const noteMissed = (group: Group, { firing }: Delivery, checks: AlertChecks): void => {
+  const { memory, route, integration } = group;
+  const heard = memory.lastDelivery;
+  const wantsEnds = route.source !== undefined && integration?.sendResolved === true;
+  for (const alert of firing.flatMap((id) => group.alerts.get(id) ?? [])) {
+    if (alert.endsAt === null || knowsFiring(heard, alert.id) || heard?.omitted?.includes(alert.id)) continue;
+    if (isUrgent(alert, checks) || (wantsEnds && severityOf(alert.labels) === 'critical'))
+      group.untold.add(alert.id);
+  }
 };
 
 /** Whether the integration still has to be notified that an alert fires. */

@@ -7,6 +7,7 @@ import {
   isDue,
   isLesserChange,
   nextFlushOf,
+  noteMissed,
   noteResolutions,
   noteUntold,
   owed,
@@ -28,6 +29,7 @@ import {
   currentEntry,
   endsSilently,
   expiryOf,
+  isBeingTold,
   isOrphan,
   isReportedIn,
   knowsEnd,
@@ -37,6 +39,7 @@ import {
   withoutPages,
 } from './notification-log.ts';
 import type { NotificationLogEntry, Receipt } from './notification-log.ts';
+import { currentIn, isOutdatedIn } from './outdated.ts';
 import { pagesFor, pagingOf } from './pages.ts';
 import type { Receiver, Route } from './route.ts';
 import type { RoutedAlert } from './routed-alert.ts';
@@ -127,8 +130,15 @@ export interface Dispatcher {
   flush(at: Ms, isHeld?: IsHeld): Flush;
   /** Records that a message was accepted or given up. Alerts that only a given-up one reported are due again. */
   settled(groupId: string, key: string, isTaken: boolean, receipt?: Receipt): Flush;
-  /** Gives up a message that reports the end of an alert which fires again. What else it reports is due at once. */
-  withdraw(groupId: string, key: string, at: Ms): Flush;
+  /**
+   * Gives up a message that is outdated. What its group has to report by now is due at once.
+   * @param mayHaveArrived there was an attempt without an answer
+   */
+  withdraw(groupId: string, key: string, at: Ms, mayHaveArrived?: boolean): Flush;
+  /** Whether a message in flight has an alert that has ended or was muted since. */
+  isOutdated(groupId: string, key: string, at: Ms): boolean;
+  /** The next message in flight of a group, with these alerts as they are now; null: some are gone. */
+  current(groupId: string, key: string, alertIds: readonly string[], at: Ms): Notification | null;
   /** How to send the next message in flight of a group; null: like any other, since it is about no firing incident. */
   incidentMessage(groupId: string, key: string): IncidentMessage | null;
   /** Whether a flush has anything to process. */
@@ -254,6 +264,9 @@ export const createDispatcher = (
           ];
     noteResolutions(group, notifications[0], integration?.sendResolved === true, checks, now);
     const lastDelivery = deliveryOf(group, audible, now);
+    const untold = (message ?? []).flatMap(({ id, endsAt }) =>
+      endsAt !== null && group.untold.has(id) ? id : [],
+    );
     group.untold.clear();
     group.isOffDuty = checks.isOnCall(group.memory.receiver, now) === false;
     group.memory = {
@@ -262,14 +275,20 @@ export const createDispatcher = (
       nextFlushAt: nextFlushOf(group, checks, now),
       inFlight: [
         ...group.memory.inFlight,
-        ...notifications.map(({ key }) => ({ key, lastDelivery, ...(closes.length > 0 && { closes }) })),
+        ...notifications.map(({ key }) => ({
+          key,
+          lastDelivery,
+          ...(closes.length > 0 && { closes }),
+          ...(untold.length > 0 && { untold }),
+        })),
       ],
     };
     hastenUnsettled(group, checks, now);
     const isQuiet = group.memory.inFlight.length === 0;
     const heard = reportedIn([group.memory]);
+    const isNeeded = (id: string): boolean => heard.has(id) || isBeingTold(group.memory, id);
     for (const { id, endsAt } of inGroup)
-      if (endsAt !== null && (isQuiet || !heard.has(id) || now - endsAt >= FORGET_MS)) letGo(group, id);
+      if (endsAt !== null && (isQuiet || !isNeeded(id) || now - endsAt >= FORGET_MS)) letGo(group, id);
     const { lastDelivery: last, inFlight } = group.memory;
     const isOver = group.alerts.size + audible.length + inFlight.length === 0;
     if (!isOver || last === null || last.firing.length === 0) return { notifications, ...kept(group) };
@@ -289,6 +308,8 @@ export const createDispatcher = (
     group.memory = withoutPages({ ...group.memory, inFlight, lastDelivery }, isTaken ? message.closes : []);
     for (const id of message.lastDelivery.resolved)
       checks.resolutions?.settle(id, groupId, key, isTaken ? null : group.memory.nextFlushAt);
+    for (const id of isTaken ? [] : (message.untold ?? []))
+      if (group.alerts.get(id)?.endsAt != null) group.untold.add(id);
     const resolved = new Set(isTaken ? message.lastDelivery.resolved : []);
     const others = doubtInOthers(group, [...resolved], groupsOf);
     for (const { id, endsAt, changedAt } of group.alerts.values())
@@ -296,13 +317,13 @@ export const createDispatcher = (
     return withEntries({ notifications: [], ...kept(group) }, others);
   };
 
-  const withdraw = (groupId: string, key: string, now: Ms): Flush => {
+  const withdraw = (groupId: string, key: string, now: Ms, mayHaveArrived = true): Flush => {
     const group = groups.get(groupId);
     const message = group?.memory.inFlight.find((each) => each.key === key);
     if (group === undefined || message === undefined) return NOTHING;
-    // An attempt without an answer may have arrived.
+    noteMissed(group, message.lastDelivery, checks);
     doubt(group, message.lastDelivery.resolved);
-    doubtNewIn(group, message.lastDelivery);
+    if (mayHaveArrived) doubtNewIn(group, message.lastDelivery);
     group.memory = { ...group.memory, nextFlushAt: Math.min(group.memory.nextFlushAt, now) };
     const others = doubtInOthers(group, message.lastDelivery.resolved, groupsOf);
     return withEntries(settled(groupId, key, false), others);
@@ -347,6 +368,14 @@ export const createDispatcher = (
     },
     settled,
     withdraw,
+    isOutdated: (groupId, key, now) => {
+      const group = groups.get(groupId);
+      return group !== undefined && isOutdatedIn(group, key, checks, now);
+    },
+    current: (groupId, key, alertIds, now) => {
+      const group = groups.get(groupId);
+      return group === undefined ? null : currentIn(group, key, alertIds, now);
+    },
     incidentMessage: (groupId, key) => {
       const group = groups.get(groupId);
       const next = group?.memory.inFlight.find((each) => each.key === key)?.lastDelivery;

@@ -51,6 +51,8 @@ interface InFlight {
   readonly lastDelivery: Delivery;
   /** The keys of the further pages that it closes. */
   readonly closes?: readonly string[];
+  /** The ids of the alerts that it is the first to report, although they have ended. */
+  readonly untold?: readonly string[];
 }
 
 /** The state of an alert group for one integration of a receiver. It is stored, so that it survives restarts. */
@@ -160,6 +162,10 @@ export const isReportedIn = ({ lastDelivery, inFlight }: NotificationLogEntry, a
   [lastDelivery, ...inFlight.map((each) => each.lastDelivery)].some(
     (delivery) => isListed(delivery?.firing, alertId) || isListed(delivery?.omitted, alertId),
   );
+
+/** Whether a message in flight reports an alert that had ended before any other had it. */
+export const isBeingTold = ({ inFlight }: NotificationLogEntry, alertId: string): boolean =>
+  inFlight.some(({ untold }) => isListed(untold, alertId));
 
 /** Whether the last message that the integration accepted was sent after the alert had resolved. */
 export const knowsEnd = (lastDelivery: Delivery | null, { id, endsAt, changedAt }: RoutedAlert): boolean => {

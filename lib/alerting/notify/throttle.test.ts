@@ -24,7 +24,7 @@ test('warnings use neither the places nor the whole rate limit of critical messa
 
 test('a service that asks for a pause gets nothing, and then one message', () => {
   const throttle = new Throttle([]);
-  throttle.answered(false, 5000);
+  throttle.answered('limited', 0, 5000);
   assert.deepEqual([started(throttle, CRITICAL, 4999), started(throttle, CRITICAL, 5000)], [0, 1]);
 });
 

@@ -85,6 +85,8 @@ export const createTreeDispatchers = (
     },
     settled: (...outcome) => merged(all.map((tree) => tree.settled(...outcome))),
     withdraw: (...message) => merged(all.map((tree) => tree.withdraw(...message))),
+    isOutdated: (...message) => all.some((tree) => tree.isOutdated(...message)),
+    current: (...message) => all.flatMap((tree) => tree.current(...message) ?? [])[0] ?? null,
     incidentMessage: (groupId, key) =>
       all.flatMap((tree) => tree.incidentMessage(groupId, key) ?? [])[0] ?? null,
     isDue: (now, isHeld) => all.some((tree) => tree.isDue(now, isHeld)),

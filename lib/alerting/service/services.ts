@@ -99,6 +99,10 @@ export interface ReceiverView {
   readonly draft: ReceiverDraft;
   readonly waiting: number;
   readonly last: LastDelivery | null;
+  /** When it last accepted a message; absent: not since the start. */
+  readonly acceptedAt?: Ms;
+  /** Whether the last attempt met its rate limit; absent: there was none since the start. */
+  readonly isLimited?: boolean;
 }
 
 export interface ReceiverTested {

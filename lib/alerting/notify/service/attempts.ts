@@ -7,9 +7,12 @@ import { retentionTime } from '#lib/runtime/trusted-time.ts';
 import type { Attempt, OutboxRow } from '#lib/storage/state/state-store.ts';
 
 import type { Posted } from './delivery.ts';
-import { isPassing } from './delivery.ts';
+import { isPassing, outcomeOf } from './delivery.ts';
 
+/** For a group whose messages are rejected. Its maximum is also the longest pause that a receiver can ask for. */
 export const BACK_OFF = { minMs: 1000, maxMs: 300_000 };
+/** For a message after a temporary failure. It is short, so that the message arrives soon after its receiver is back. */
+const RETRY = { minMs: 1000, maxMs: 15_000 };
 /** For tasks that are tried again with that back-off. */
 export const RETRIED: TaskTiming = { everyMs: BACK_OFF.maxMs };
 const GIVE_UP_MS = 86_400_000;
@@ -31,7 +34,7 @@ export const attemptOf = (
   if (isLast || !isPassing(posted) || retentionTime(at) - row.createdAt >= GIVE_UP_MS)
     return { ...base, state: 'failed', nextAt: at, settledAt: at };
   const requestedMs = Math.min(BACK_OFF.maxMs, posted.retryAfterMs ?? 0);
-  const nextAt = at + retryDelayMs(BACK_OFF, attempts, { requestedMs, jitter: random });
+  const nextAt = at + retryDelayMs(RETRY, attempts, { requestedMs, jitter: random / 2 });
   return { ...base, state: 'waiting', nextAt, settledAt: null };
 };
 
@@ -75,5 +78,8 @@ export const attemptEvent = (
 };
 
 /** How long an integration gets no message at all after a response, because a rate limit applies to all its groups. */
-export const pauseAfter = ({ status, isTemporary, retryAfterMs }: Posted): Ms =>
-  status === 429 || isTemporary === true ? Math.min(BACK_OFF.maxMs, retryAfterMs ?? BACK_OFF.minMs) : 0;
+export const pauseAfter = (posted: Posted): Ms => {
+  if (!isPassing(posted)) return 0;
+  const usualMs = outcomeOf(posted) === 'limited' ? BACK_OFF.minMs : 0;
+  return Math.min(BACK_OFF.maxMs, posted.retryAfterMs ?? usualMs);
+};

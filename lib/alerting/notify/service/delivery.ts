@@ -6,6 +6,7 @@ import type { Receipt } from '../notification-log.ts';
 import type { Paging } from '../pages.ts';
 import type { WebhookPayload } from '../payload.ts';
 import type { Integration } from '../route.ts';
+import type { Outcome } from '../throttle.ts';
 
 /** One message to an integration. */
 export interface Delivery extends Pick<
@@ -45,3 +46,19 @@ export interface Posted {
  */
 export const isPassing = ({ status, isTemporary }: Posted): boolean =>
   isTemporary ?? (status === null || status >= 500 || status === 429);
+
+export const outcomeOf = (posted: Posted): Outcome => {
+  if (posted.error === null) return 'accepted';
+  if (!isPassing(posted)) return 'rejected';
+  return posted.status === 429 || posted.isTemporary === true ? 'limited' : 'failed';
+};
+
+/** The errors of a connection that never opened. */
+const UNCONNECTED = /ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|connection refused/i;
+
+/**
+ * Whether the message of a failed attempt may have been delivered all the same.
+ * @param isPager it then counts after any server error, because closing what isn't open disturbs nobody
+ */
+export const mayHaveArrived = ({ status, error }: Posted, isPager: boolean): boolean =>
+  status === null ? !UNCONNECTED.test(error ?? '') : status === 504 || (isPager && status >= 500);

@@ -16,6 +16,7 @@ import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Canary } from '#lib/alerting/self/service/canary.ts';
 import { isExternal } from '#lib/alerting/service/external-alerts.ts';
+import type { ReceiverView } from '#lib/alerting/service/services.ts';
 import { inMergedIncident } from '#lib/events/merges.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -26,6 +27,7 @@ import type { StateLog } from '#lib/storage/state-log.ts';
 import type { OutboxRow, StateChange, StateReader } from '#lib/storage/state/state-store.ts';
 
 import { addressOf } from '../addressing.ts';
+import type { Notification } from '../alert-group.ts';
 import type { Decision } from '../decision.ts';
 import type { Flush } from '../dispatch.ts';
 import { alertmanagerFingerprint } from '../fingerprint.ts';
@@ -217,8 +219,17 @@ export class Notifications {
       firesAny: (ids, fingerprints) => ids.some((id) => this.#firesAs(id, fingerprints)),
       onEnd: ({ groupId, key, state }, receipt) =>
         this.#ended(this.#dispatcher.settled(groupId, key, state === 'sent', receipt)),
-      onWithdrawn: ({ groupId, key }) =>
-        this.#ended(this.#dispatcher.withdraw(groupId, key, options.clock.wall())),
+      isOutdated: ({ groupId, key, alerts }, isFiring) =>
+        this.#dispatcher.isOutdated(groupId, key, options.clock.wall()) ||
+        // Its group may be gone with its route.
+        (isFiring && !alerts.some((id) => this.#alerts.get(id)?.state === 'firing')),
+      refreshed: (row) => {
+        const current = this.#dispatcher.current(row.groupId, row.key, row.alerts, options.clock.wall());
+        return (current && this.#rowsFor(current)[0]) ?? row;
+      },
+      onWithdrawn: ({ groupId, key }, mayHaveArrived) =>
+        this.#ended(this.#dispatcher.withdraw(groupId, key, options.clock.wall(), mayHaveArrived)),
+      rewrite: () => this.#storeDue(this.#stopping.signal),
       onStored: (row) => this.#keep(row),
     });
   }
@@ -376,24 +387,21 @@ export class Notifications {
   receiverState(
     receiver: string,
     webhook: number,
-  ): { readonly waiting: number; readonly last: LastDelivery | null } {
+  ): Pick<ReceiverView, 'waiting' | 'last' | 'acceptedAt' | 'isLimited'> {
     return {
       waiting: this.#outbox.waitingFor(receiver, webhook),
       last: this.#statuses.ofReceiver(receiver, webhook),
+      ...this.#outbox.answersOf(receiver, webhook),
     };
   }
 
   /** Processes groups and the outbox until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, log, sender, canary } = this.#options;
+    const { log, sender, canary } = this.#options;
     signal.addEventListener('abort', () => this.#stopping.abort(), { once: true });
     while (!signal.aborted) {
       if (this.#joins.isDue()) await this.#store((at) => this.#joinNow(at), signal);
-      if (this.#dispatcher.isDue(clock.wall(), (id) => this.#outbox.isHeld(id)))
-        await this.#store(
-          (at) => ({ ...this.#flushNow(at), alerts: { put: [], remove: this.#release() } }),
-          signal,
-        );
+      await this.#storeDue(signal);
       await canary.route(log);
       this.#outbox.turn();
       const isQuiet = this.#alerts.size === 0 || this.#routing.routes.length === 0;
@@ -481,17 +489,28 @@ export class Notifications {
       });
   }
 
+  /** Stores the messages of the groups that are due. */
+  async #storeDue(signal: AbortSignal): Promise<void> {
+    if (!this.#dispatcher.isDue(this.#options.clock.wall(), (id) => this.#outbox.isHeld(id))) return;
+    await this.#store(
+      (at) => ({ ...this.#flushNow(at), alerts: { put: [], remove: this.#release() } }),
+      signal,
+    );
+  }
+
+  #rowsFor(notification: Notification): OutboxRow[] {
+    return outboxRow(
+      { ...notification, alerts: notification.alerts.map(freshenBy(this.#options.current)) },
+      this.#routing,
+      this.#options.known(),
+      this.#joins.summaryOf(notification),
+    );
+  }
+
   #changeOf(flush: Flush): { change: StateChange; rows: OutboxRow[] } {
     for (const memory of flush.remembered) this.#memories.set(memory.id, memory);
     for (const id of flush.forgotten) this.#memories.delete(id);
-    const rows = flush.notifications.flatMap((notification) =>
-      outboxRow(
-        { ...notification, alerts: notification.alerts.map(freshenBy(this.#options.current)) },
-        this.#routing,
-        this.#options.known(),
-        this.#joins.summaryOf(notification),
-      ),
-    );
+    const rows = flush.notifications.flatMap((notification) => this.#rowsFor(notification));
     return { change: { groups: { put: flush.remembered, remove: flush.forgotten }, outbox: rows }, rows };
   }
 

@@ -36,7 +36,12 @@ export interface Routing {
 /** A message as it is stored. Those of earlier versions have only the webhook's fields. */
 export type StoredMessage = WebhookPayload &
   Pick<NotificationLogEntry, 'integration' | 'dedupKey'> &
-  Pick<Notification, 'isLesser'> & { readonly paging?: Paging; readonly notice?: Notice };
+  Pick<Notification, 'isLesser'> & {
+    readonly paging?: Paging;
+    readonly notice?: Notice;
+    /** It only tells a person of alerts that began and ended unheard. */
+    readonly isMissed?: true;
+  };
 
 export const storedMessageIn = ({ payload }: OutboxRow): StoredMessage =>
   JSON.parse(zstdDecompressSync(payload).toString()) as StoredMessage; // written by `outboxRow`
@@ -80,6 +85,11 @@ export const outboxRow = (
   const titled = { ...notification, alerts: alerts.map((alert) => withTitles(alert, known)) };
   const { lang = 'en', isImported } = receiver;
   const paging = pagingOf(group.pages ?? []);
+  const isMissed =
+    !isForPrograms &&
+    !isPager &&
+    isImported !== true &&
+    alerts.every(({ id, endsAt }) => endsAt !== null && !heard.has(id));
   return [
     {
       key,
@@ -99,6 +109,7 @@ export const outboxRow = (
             isImported,
           },
         }),
+        ...(isMissed && { isMissed }),
         integration: group.integration,
         dedupKey: group.dedupKey,
         isLesser: notification.isLesser,

@@ -61,7 +61,9 @@ const start = async (t: TestContext, onRequest: (clock: { now: number }) => void
       return Promise.resolve();
     },
   });
-  const outbox = new OutboxSender({
+  /** A group whose messages are withdrawn writes the last one again. */
+  const newest = new Map<string, OutboxRow>();
+  const outbox: OutboxSender = new OutboxSender({
     clock,
     random: () => 0,
     log,
@@ -72,7 +74,16 @@ const start = async (t: TestContext, onRequest: (clock: { now: number }) => void
     incidentMessageOf: ({ key }) => (key === faults.throwsFor ? assert.fail('a bug') : null),
     firesAny: () => false,
     onEnd: () => ({}),
-    onWithdrawn: () => ({}),
+    isOutdated: () => false,
+    refreshed: (stored) => stored,
+    onWithdrawn: (stored) => {
+      newest.set(stored.groupId, { ...stored, state: 'waiting' });
+      return {};
+    },
+    rewrite: async () => {
+      outbox.add([...newest.values()]);
+      newest.clear();
+    },
     onStored: () => undefined,
   });
   t.after(() => {
@@ -164,6 +175,7 @@ test('a newer message of the group replaces a failed one, even if it omits resol
   assert.deepEqual(attempts.map(({ key, state }) => `${key} ${state}`).toSorted(), [
     '500 failed',
     '500 waiting',
+    'newest failed',
     'newest sent',
     'other sent',
   ]);
@@ -185,15 +197,15 @@ test('holds a group longer after every failure in a row, and not at all after a 
   assert.ok(!outbox.isHeld('g'), 'the clock went back');
 });
 
-test('retries wait twice as long each time, up to five minutes, and end after a day', async (t) => {
+test('retries wait twice as long each time, up to 15 s, and end after a day', async (t) => {
   const { clock, outbox, turn, attempts } = await start(t);
   outbox.add([row('503', START)]);
   for (let i = 0; i < 11; i += 1) {
     await turn();
-    clock.now = attempts.at(-1)?.nextAt ?? 0;
+    clock.now += 20_000;
   }
-  const waits = attempts.map(({ nextAt }, i) => (nextAt - (attempts[i - 1]?.nextAt ?? START)) / 1000);
-  assert.deepEqual(waits, [1, 2, 4, 8, 16, 32, 64, 128, 256, 300, 300]);
+  const waits = attempts.map(({ nextAt }, i) => (nextAt - START - i * 20_000) / 1000);
+  assert.deepEqual(waits, [1, 2, 4, 8, 15, 15, 15, 15, 15, 15, 15]);
   clock.now = START + 86_400_000;
   await turn();
   assert.deepEqual([attempts.at(-1)?.state, attempts.at(-1)?.attempts], ['failed', 12]);
@@ -209,7 +221,7 @@ test('of a long backlog only the newest message of each group is sent, the other
   outbox.add(backlog);
   for (let i = 0; i < 4; i += 1) await turn();
   assert.deepEqual(requests, ['m22', 'm23']);
-  assert.equal(attempts.filter(({ state }) => state === 'failed').length, 22);
+  assert.equal(attempts.filter(({ state }) => state === 'failed').length, 24);
   assert.equal(outbox.waitingFor('ops', 0), 0);
 });
 
@@ -298,8 +310,10 @@ test('a message whose sending throws is reported, backs off, and holds up no oth
     [['waiting', 1000]],
   );
   outbox.add([{ ...row('newer', START), groupId: 'bad' }]);
-  clock.now += 1000;
-  for (let i = 0; i < 3; i += 1) await turn();
+  for (let i = 0; i < 3; i += 1) {
+    clock.now += 1000;
+    await turn();
+  }
   assert.deepEqual(requests, ['other', 'newer']);
 });
 

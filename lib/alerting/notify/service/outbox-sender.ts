@@ -5,6 +5,7 @@ import { CANARY_RECEIVER } from '#lib/alerting/self/service/canary.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { retryDelayMs } from '#lib/runtime/network/retry.ts';
 import { reportFailureOf } from '#lib/runtime/task-failures.ts';
+import { foldAlerting } from '#lib/storage/state/fold-changes.ts';
 import type { StateLog } from '#lib/storage/state-log.ts';
 import type { OutboxRow, StateChange } from '#lib/storage/state/state-store.ts';
 
@@ -16,7 +17,10 @@ import type { WebhookPayload } from '../payload.ts';
 import type { Integration, Receiver } from '../route.ts';
 import { Throttle, urgencyOf } from '../throttle.ts';
 import { attemptEvent, attemptOf, BACK_OFF, pauseAfter, RETRIED } from './attempts.ts';
+import { isPassing, mayHaveArrived, outcomeOf } from './delivery.ts';
 import type { Posted } from './delivery.ts';
+import { digestOf, MAX_IN_DIGEST, MIN_IN_DIGEST, takesDigests } from './digest.ts';
+import { createFailureLog } from './failure-log.ts';
 import type { NotificationSender } from './notification-sender.ts';
 import { storedMessageIn } from './outbox-row.ts';
 import type { StoredMessage } from './outbox-row.ts';
@@ -37,16 +41,26 @@ export interface SenderOptions {
   readonly incidentMessageOf: (row: OutboxRow) => IncidentMessage | null;
   /** Whether one of the alerts fires now, and has one of the fingerprints. */
   readonly firesAny: (alertIds: readonly string[], fingerprints: ReadonlySet<string>) => boolean;
+  /** Whether alerts of a message have ended or were muted since. @param isFiring it reports some as firing */
+  readonly isOutdated: (row: OutboxRow, isFiring: boolean) => boolean;
+  /** The same message, with what is known of its alerts by now. */
+  readonly refreshed: (row: OutboxRow) => OutboxRow;
   /** The changes that follow when a message is accepted or given up. They are stored together with it. */
   readonly onEnd: (row: OutboxRow, receipt?: Receipt) => End;
-  /** The same for a message that isn't sent, because it reports the end of an alert that fires again. */
-  readonly onWithdrawn: (row: OutboxRow) => End;
+  /** The same for a message that is withdrawn, so that its group writes another. */
+  readonly onWithdrawn: (row: OutboxRow, mayHaveArrived: boolean) => End;
+  /** Resolves when the messages that replace withdrawn ones are added. */
+  readonly rewrite: () => Promise<void>;
   /** Called with the new state of a message after it is stored. */
   readonly onStored: (row: OutboxRow) => void;
 }
 
-/** An integration with more waiting messages gets only the newest one of each group. */
+/** An integration with more waiting messages gets only one for each group. */
 const MAX_BACKLOG = 20;
+/** A message that was just written isn't checked, or a group that changes all the time would never send one. */
+const FRESH_MS: Ms = 1000;
+/** An older message gets the present cause and values. */
+const STALE_MS: Ms = 10_000;
 
 const REMOVED: Posted = {
   status: null,
@@ -79,6 +93,7 @@ const withLink = (
 /** What decides when a stored message is sent. */
 interface Content extends Pick<StoredMessage, 'integration'> {
   readonly isReadable: boolean;
+  readonly isMissed?: boolean;
   readonly urgency: number;
   /** The fingerprints of the alerts that it reports as firing, and as resolved. */
   readonly firing: ReadonlySet<string>;
@@ -93,6 +108,7 @@ const contentOf = (row: OutboxRow): Content => {
     const message = storedMessageIn(row);
     return {
       isReadable: true,
+      isMissed: message.isMissed === true,
       integration: message.integration,
       urgency: urgencyOf(message),
       firing: fingerprintsIn(message, 'firing'),
@@ -103,24 +119,31 @@ const contentOf = (row: OutboxRow): Content => {
   }
 };
 
+/** What is known of one integration since the start. */
+interface Lane {
+  readonly throttle: Throttle;
+  readonly failures: ReturnType<typeof createFailureLog>;
+  readonly isPager: boolean;
+  acceptedAt?: Ms;
+}
+
 /** Where a waiting message goes, and how soon. */
 interface Destination extends Content {
   /** One of `integrationIds`. */
   readonly integration: string;
-  readonly throttle: Throttle;
+  readonly lane: Lane;
+  /** When it was added, on the monotonic clock. */
+  readonly addedAt: Ms;
+  /** Whether the integration may have it, although no attempt is known to have succeeded. */
+  mayHaveArrived: boolean;
 }
 
-/**
- * Messages to an integration with a backlog for which there is a newer message of the same group. The newer one
- * contains the state of every alert in the group. Any alert that it omits has resolved, and the receiver already knows
- * that, doesn't want resolutions, or was never notified that the alert fired.
- */
-const superseded = (rows: readonly OutboxRow[], throttleOf: (row: OutboxRow) => Throttle): OutboxRow[] => {
-  const newest = new Map(rows.map((row) => [row.groupId, row]));
-  return [...Map.groupBy(rows, throttleOf)]
-    .flatMap(([throttle, backlog]) => (throttle.isFailing || backlog.length > MAX_BACKLOG ? backlog : []))
-    .filter((row) => newest.get(row.groupId) !== row);
-};
+/** The messages of a group, oldest first. They are as urgent as the most urgent one. */
+interface Queue {
+  readonly rows: [OutboxRow, ...OutboxRow[]];
+  readonly first: Destination;
+  urgency: number;
+}
 
 /** Sends the messages in the outbox: the most severe first, several groups at once, and those of a group in order. */
 export class OutboxSender {
@@ -129,16 +152,15 @@ export class OutboxSender {
   /** By payload, which the attempts of a message share. */
   readonly #destinations = new WeakMap<Uint8Array, Destination>();
   /** By receiver and integration. */
-  readonly #throttles = new Map<string, Throttle>();
+  readonly #lanes = new Map<string, Lane>();
   readonly #sending = new Map<Promise<void>, Destination>();
   /** Keys of the messages that are being sent or dropped. */
   readonly #onTheWay = new Set<string>();
   /** Keys of the messages that another replica may have sent. */
   readonly #inherited = new Set<string>();
-  #dropping: Promise<void> | null = null;
-  /** Whether messages were added or an integration failed since superseded ones were last dropped. */
-  #hasNews = false;
-  /** Groups whose last message failed. */
+  /** With the integrations concerned. They get nothing meanwhile, since a new message may be their most urgent. */
+  readonly #rewriting = new Map<Promise<void>, ReadonlySet<Lane>>();
+  /** Groups whose last message was rejected. */
   readonly #held = new Map<string, { readonly failures: number; readonly until: Ms }>();
 
   constructor(options: SenderOptions) {
@@ -148,38 +170,56 @@ export class OutboxSender {
   /** Adds messages that are already stored. */
   add(more: readonly OutboxRow[]): void {
     for (const row of more) this.#rows.set(row.key, row);
-    this.#hasNews ||= more.length > 0;
   }
 
   /** Notes that messages are from before the start, or from another replica. */
   inherit(rows: readonly OutboxRow[]): void {
     if (this.#options.duty !== undefined) for (const { key } of rows) this.#inherited.add(key);
+    // Any attempt may have been under way. A receiver that was failing got only those messages that were tried.
+    const failing = new Set(rows.flatMap(({ attempts, receiver }) => (attempts > 0 ? receiver : [])));
+    for (const row of rows) {
+      const destination = this.#destinationOf(row);
+      destination.mayHaveArrived = row.attempts > 0 || !failing.has(row.receiver) || destination.lane.isPager;
+    }
   }
 
   /** Starts to send the messages that are due; returns immediately. */
   turn(): void {
     const { clock, signal, duty } = this.#options;
-    if (this.#hasNews && this.#dropping === null) {
-      this.#hasNews = false;
-      this.#dropping = this.#dropSuperseded().finally(() => (this.#dropping = null));
-    }
     if (signal.aborted) return;
-    for (const { row, urgency } of this.#due(clock.wall())) {
-      if (duty?.standing() === 'quiet' && row.receiver !== CANARY_RECEIVER) continue;
-      const destination = this.#destinationOf(row);
-      const { throttle } = destination;
-      if (this.#wouldOvertake(destination) || !throttle.tryStart(urgency, clock.mono())) continue;
-      this.#onTheWay.add(row.key);
-      const sending = this.#send(row)
-        .catch((cause: unknown) => this.#postpone(row, cause))
-        .finally(() => {
-          throttle.end(urgency);
-          this.#sending.delete(sending);
-          this.#onTheWay.delete(row.key);
-          if (!this.#rows.has(row.key)) this.turn();
-        });
-      this.#sending.set(sending, destination);
+    const queues = this.#queues();
+    const backlogs = new Map<Lane, number>();
+    for (const { first, rows } of queues)
+      backlogs.set(first.lane, (backlogs.get(first.lane) ?? 0) + rows.length);
+    const paused = new Set(this.#rewriting.values().flatMap((lanes) => lanes));
+    const withdrawn: OutboxRow[] = [];
+    const now = clock.mono();
+    for (const { rows, first, urgency } of queues) {
+      const [row] = rows;
+      const { lane } = first;
+      const { throttle } = lane;
+      if (this.#onTheWay.has(row.key) || (duty?.standing() === 'quiet' && row.receiver !== CANARY_RECEIVER))
+        continue;
+      const isReady =
+        (throttle.isAway || isDue(row, clock.wall())) && throttle.allows(urgency, now, row.groupId);
+      const isBehind = rows.length > 1 && (throttle.isFailing || (backlogs.get(lane) ?? 0) > MAX_BACKLOG);
+      if (row.receiver !== CANARY_RECEIVER && (isBehind || (isReady && this.#isOutdated(row)))) {
+        withdrawn.push(...rows);
+        paused.add(lane);
+      } else if (isReady && !paused.has(lane) && !this.#wouldOvertake(first))
+        this.#start(row, urgency, queues);
     }
+    if (withdrawn.length > 0) this.#replace(withdrawn);
+  }
+
+  /** What an integration has answered since the start. */
+  answersOf(receiver: string, webhook: number): { readonly acceptedAt?: Ms; readonly isLimited?: boolean } {
+    const lane = this.#lanes.get(
+      `${receiver} ${integrationIds(this.#options.receiverOf(receiver))[webhook]}`,
+    );
+    if (lane?.throttle.outcome == null) return {};
+    const { acceptedAt, throttle } = lane;
+    return { ...(acceptedAt !== undefined && { acceptedAt }), isLimited: throttle.outcome === 'limited' };
   }
 
   isEmpty(): boolean {
@@ -193,7 +233,7 @@ export class OutboxSender {
   }
 
   /**
-   * Whether a message of the group failed recently. New ones wait, longer after every failure in a row, so that a
+   * Whether a message of the group was rejected recently. New ones wait, longer after every failure in a row, so that a
    * receiver that never accepts anything doesn't get another message at every `group_interval`.
    */
   isHeld(groupId: string): boolean {
@@ -214,30 +254,89 @@ export class OutboxSender {
 
   /** Resolves when no message is in flight. */
   async idle(): Promise<void> {
-    await Promise.all([this.#dropping, ...this.#sending.keys()]);
+    while (this.#rewriting.size > 0) await Promise.all(this.#rewriting.keys());
+    await Promise.all(this.#sending.keys());
   }
 
   /**
-   * The next message of each group, if it is due. It is as urgent as those that wait behind it. Among equals, the
-   * longest waiting goes first, so a group that keeps failing doesn't delay the others.
+   * The most urgent first. Among equals, the least tried and then the longest waiting goes first, so a group that
+   * keeps failing doesn't delay the others.
    */
-  #due(now: Ms): { readonly row: OutboxRow; readonly urgency: number }[] {
-    const next = new Map<string, { readonly row: OutboxRow; urgency: number }>();
+  #queues(): Queue[] {
+    const queues = new Map<string, Queue>();
     for (const row of this.#rows.values()) {
-      const first = next.get(row.groupId) ?? { row, urgency: 0 };
-      first.urgency = Math.max(first.urgency, this.#destinationOf(row).urgency);
-      next.set(row.groupId, first);
+      const destination = this.#destinationOf(row);
+      const queue = queues.get(row.groupId);
+      if (queue === undefined)
+        queues.set(row.groupId, { rows: [row], first: destination, urgency: destination.urgency });
+      else {
+        queue.rows.push(row);
+        queue.urgency = Math.max(queue.urgency, destination.urgency);
+      }
     }
-    return [...next.values()]
-      .filter(({ row }) => isDue(row, now) && !this.#onTheWay.has(row.key))
-      .sort((a, b) => b.urgency - a.urgency || a.row.nextAt - b.row.nextAt);
+    return [...queues.values()].sort(
+      ({ urgency: a, rows: [x] }, { urgency: b, rows: [y] }) =>
+        b - a || x.attempts - y.attempts || x.nextAt - y.nextAt,
+    );
+  }
+
+  #isOutdated(row: OutboxRow): boolean {
+    const { clock, firesAny, isOutdated } = this.#options;
+    const { firing, resolved, addedAt, mayHaveArrived: isInherited } = this.#destinationOf(row);
+    if (resolved.size > 0 && firesAny(row.alerts, resolved)) return true;
+    const isFresh = row.attempts === 0 && !isInherited && clock.mono() - addedAt < FRESH_MS;
+    return !isFresh && isOutdated(row, firing.size > 0);
+  }
+
+  /** The messages that go out as part of another one. */
+  #companionsOf(row: OutboxRow, queues: readonly Queue[]): OutboxRow[] {
+    const { lane, isMissed } = this.#destinationOf(row);
+    const integration =
+      isMissed === true
+        ? this.#options.receiverOf(row.receiver)?.integrations[this.#indexOf(row)]
+        : undefined;
+    if (integration === undefined || !takesDigests(integration)) return [];
+    const others = queues
+      .flatMap(({ first, rows }) =>
+        first.lane === lane && first.isMissed === true && rows.length === 1 ? rows : [],
+      )
+      .filter((other) => other !== row && !this.#onTheWay.has(other.key) && !this.#isOutdated(other));
+    return others.length + 1 < MIN_IN_DIGEST ? [] : others.slice(0, MAX_IN_DIGEST - 1);
+  }
+
+  #start(row: OutboxRow, urgency: number, queues: readonly Queue[]): void {
+    const destination = this.#destinationOf(row);
+    const { throttle } = destination.lane;
+    if (!throttle.tryStart(urgency, this.#options.clock.mono(), row.groupId)) return;
+    const companions = this.#companionsOf(row, queues);
+    for (const { key } of [row, ...companions]) this.#onTheWay.add(key);
+    const sending = this.#send(row, companions)
+      .catch((cause: unknown) => this.#postpone(row, cause))
+      .finally(() => {
+        throttle.end(urgency);
+        this.#sending.delete(sending);
+        for (const { key } of [row, ...companions]) this.#onTheWay.delete(key);
+        if (!this.#rows.has(row.key)) this.turn();
+      });
+    this.#sending.set(sending, destination);
+  }
+
+  /** Withdraws all messages of some groups, and has the groups write what they have to report by now. */
+  #replace(rows: readonly OutboxRow[]): void {
+    const rewriting = this.#withdraw(rows)
+      .then(() => this.#options.rewrite())
+      .finally(() => {
+        this.#rewriting.delete(rewriting);
+        this.turn();
+      });
+    this.#rewriting.set(rewriting, new Set(rows.map((row) => this.#destinationOf(row).lane)));
   }
 
   /** Whether the integration is being sent the end of an alert that a message reports as firing. */
-  #wouldOvertake({ throttle, firing }: Destination): boolean {
+  #wouldOvertake({ lane, firing }: Destination): boolean {
     return this.#sending
       .values()
-      .some((other) => other.throttle === throttle && !other.resolved.isDisjointFrom(firing));
+      .some((other) => other.lane === lane && !other.resolved.isDisjointFrom(firing));
   }
 
   #destinationOf(row: OutboxRow): Destination {
@@ -249,11 +348,15 @@ export class OutboxSender {
     const integration = content.integration ?? ids[row.webhook] ?? '';
     const kind = receiver?.integrations[ids.indexOf(integration)]?.kind;
     const id = `${row.receiver} ${integration}`;
-    const throttle =
-      this.#throttles.get(id) ??
-      new Throttle(kind === undefined ? [] : (receiverTypeOf(kind).rateLimits ?? []));
-    const destination = { ...content, integration, throttle };
-    this.#throttles.set(id, throttle);
+    const type = kind === undefined ? undefined : receiverTypeOf(kind);
+    const lane = this.#lanes.get(id) ?? {
+      throttle: new Throttle(type?.rateLimits ?? []),
+      failures: createFailureLog(),
+      isPager: type?.isPager === true,
+    };
+    const addedAt = this.#options.clock.mono();
+    const destination = { ...content, integration, lane, addedAt, mayHaveArrived: false };
+    this.#lanes.set(id, lane);
     this.#destinations.set(row.payload, destination);
     return destination;
   }
@@ -265,14 +368,21 @@ export class OutboxSender {
     );
   }
 
-  async #settle(row: OutboxRow, name: string, posted: Posted, isLast: boolean): Promise<void> {
-    const { clock, random, log, onEnd, onStored } = this.#options;
+  /** @param isNews whether an attempt that will be repeated gets an event */
+  async #settle(row: OutboxRow, name: string, posted: Posted, isLast: boolean, isNews = true): Promise<void> {
+    const { clock, random, log, onEnd, onWithdrawn, onStored } = this.#options;
     const after = await log.apply((_at, event) => {
       const now = clock.wall();
       const attempt = attemptOf(row, posted, isLast, now, random());
       const draft = attemptEvent(row, name, posted, attempt, now);
       const result: OutboxRow = { ...row, ...attempt };
-      const end = attempt.state === 'waiting' ? {} : onEnd(result, { sentAt: now, post: posted.post });
+      if (attempt.state === 'waiting')
+        return { change: { attempts: [attempt], events: isNews ? [event(draft)] : [] }, result };
+      // A message that only got too old is replaced at once, since its receiver may be back any moment.
+      const end =
+        attempt.state === 'failed' && !isLast && isPassing(posted)
+          ? onWithdrawn(result, this.#destinationOf(row).mayHaveArrived)
+          : onEnd(result, { sentAt: now, post: posted.post });
       return { change: { ...end, attempts: [attempt], events: [event(draft)] }, result };
     });
     if (after.state === 'waiting') this.#rows.set(row.key, after);
@@ -303,11 +413,22 @@ export class OutboxSender {
   }
 
   /** One attempt. An exception counts as a failure, so the message backs off, and a newer one can replace it. */
-  async #post(row: OutboxRow, integration: Integration): Promise<Posted> {
-    const { sender, links, signal, duty, incidentMessageOf } = this.#options;
+  async #post(row: OutboxRow, companions: readonly OutboxRow[], integration: Integration): Promise<Posted> {
+    const { clock, sender, links, signal, duty, incidentMessageOf, refreshed } = this.#options;
     try {
       const isOnce = duty === undefined || (duty.standing() === 'sole' && !this.#inherited.has(row.key));
-      const { integration: _id, dedupKey, paging, isLesser, notice, ...stored } = storedMessageIn(row);
+      const written = storedMessageIn(row);
+      const current = clock.wall() - row.createdAt < STALE_MS ? written : storedMessageIn(refreshed(row));
+      const { dedupKey, paging, isLesser } = written;
+      const {
+        integration: _id,
+        dedupKey: _key,
+        paging: _paging,
+        isLesser: _is,
+        isMissed: _was,
+        notice,
+        ...stored
+      } = digestOf(current, companions.map(storedMessageIn));
       const message = withLink(isOnce ? stored : mayRepeat(stored), row, links);
       const incident = incidentMessageOf(row);
       return await sender.send(
@@ -320,47 +441,58 @@ export class OutboxSender {
     }
   }
 
-  async #send(waiting: OutboxRow): Promise<void> {
+  async #send(waiting: OutboxRow, companions: readonly OutboxRow[]): Promise<void> {
     const row = { ...waiting, webhook: this.#indexOf(waiting) };
-    const { clock, receiverOf, signal, firesAny, onWithdrawn } = this.#options;
+    const { clock, receiverOf, signal } = this.#options;
     const receiver = receiverOf(row.receiver);
     const integration = receiver?.integrations[row.webhook];
     const name = receiver?.name ?? row.receiver;
     if (integration === undefined) return this.#settle(row, name, REMOVED, true);
-    const { isReadable, resolved, throttle } = this.#destinationOf(row);
-    if (!isReadable) {
+    const destination = this.#destinationOf(row);
+    if (!destination.isReadable) {
       this.#report(UNREADABLE);
       // Its group writes it anew.
       return this.#settle(row, name, { status: null, error: UNREADABLE, retryAfterMs: null }, true);
     }
-    if (resolved.size > 0 && firesAny(row.alerts, resolved)) return this.#drop([row], onWithdrawn);
-    const posted = await this.#post(row, integration);
+    const posted = await this.#post(row, companions, integration);
     if (row.receiver === CANARY_RECEIVER) return this.#discard(row);
-    if (posted.error === null) {
-      if (throttle.isFailing) console.info(`notifications to ${name} (${integration.kind}) work again`);
-      this.#held.delete(row.groupId);
-    } else {
-      console.warn(
-        `notification to ${name} (${integration.kind}) failed, attempt ${row.attempts + 1}: ${posted.error}`,
-      );
-      this.#hasNews = true;
-      this.hold(row.groupId);
-    }
-    throttle.answered(posted.error === null, clock.mono() + pauseAfter(posted));
+    const isNews = destination.lane.failures.note(
+      `${name} (${integration.kind})`,
+      posted,
+      row.attempts + 1,
+      clock.mono(),
+    );
+    this.#answered(row, posted);
     if (signal.aborted && posted.error !== null) return undefined; // it stays in the outbox for the next start
-    return this.#settle(row, name, posted, false);
+    await this.#settle(row, name, posted, false, isNews);
+    if (posted.error === null || !isPassing(posted))
+      for (const other of companions)
+        await this.#settle({ ...other, webhook: row.webhook }, name, posted, false);
+    return undefined;
   }
 
-  async #dropSuperseded(): Promise<void> {
-    const dropped = superseded([...this.#rows.values()], (row) => this.#destinationOf(row).throttle).filter(
-      ({ key }) => !this.#onTheWay.has(key),
-    );
-    if (dropped.length > 0) await this.#drop(dropped, this.#options.onEnd);
+  /** Draws the consequences of an attempt for the other messages. */
+  #answered(row: OutboxRow, posted: Posted): void {
+    const { clock } = this.#options;
+    const destination = this.#destinationOf(row);
+    const { lane } = destination;
+    const outcome = outcomeOf(posted);
+    if (outcome === 'failed') destination.mayHaveArrived ||= mayHaveArrived(posted, lane.isPager);
+    if (outcome === 'rejected') this.hold(row.groupId);
+    if (outcome === 'accepted') {
+      lane.acceptedAt = clock.wall();
+      this.#held.delete(row.groupId);
+      // It is back, so no message needs to wait for its own retry.
+      for (const other of lane.throttle.isAway ? this.#rows.values() : [])
+        if (other.nextAt > clock.wall() && this.#destinationOf(other).lane === lane)
+          this.#rows.set(other.key, { ...other, nextAt: clock.wall() });
+    }
+    lane.throttle.answered(outcome, clock.mono(), pauseAfter(posted), row.groupId);
   }
 
   /** Gives up messages without another attempt. */
-  async #drop(dropped: readonly OutboxRow[], onEnd: (row: OutboxRow) => End): Promise<void> {
-    const { clock, log } = this.#options;
+  async #withdraw(dropped: readonly OutboxRow[]): Promise<void> {
+    const { clock, log, onWithdrawn } = this.#options;
     for (const row of dropped) this.#onTheWay.add(row.key);
     const drop = log.apply(() => {
       const at = clock.wall();
@@ -370,16 +502,8 @@ export class OutboxSender {
         nextAt: at,
         settledAt: at,
       }));
-      const ends = settled.map((row) => onEnd(row));
-      const change: StateChange = {
-        attempts: settled,
-        groups: {
-          put: ends.flatMap(({ groups }) => groups?.put ?? []),
-          remove: ends.flatMap(({ groups }) => groups?.remove ?? []),
-        },
-        alerts: { put: [], remove: ends.flatMap(({ alerts }) => alerts?.remove ?? []) },
-      };
-      return { change, result: undefined };
+      const ends = settled.map((row) => onWithdrawn(row, this.#destinationOf(row).mayHaveArrived));
+      return { change: { ...foldAlerting(ends), attempts: settled }, result: undefined };
     });
     await drop.catch((cause: unknown) => this.#report(cause)); // newer messages go out all the same
     for (const { key } of dropped) {

@@ -333,6 +333,8 @@ export const IncidentStatusSchema = z.object({
       z.object({
         cluster: z.string(),
         ms: z.number(),
+        /** The length of the last one that has ended. Older logs lack it. */
+        lastMs: z.number().optional(),
         since: z.number().nullable(),
         isPartial: z.literal(true).optional(),
       }),

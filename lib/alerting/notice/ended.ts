@@ -1,6 +1,7 @@
 import type { ClusterStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, harmsClients } from '#lib/model/clusters/finding.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -11,7 +12,7 @@ import { severityRank } from '../notify/message-severity.ts';
 import { isDataLoss, isOutage } from '../notify/outages.ts';
 import type { RoutedAlert } from '../notify/routed-alert.ts';
 import { endedWording } from './alert-wording.ts';
-import { clusterOf, draftOf, incidentIdOf, isCheck, nodeOf } from './state-alerts.ts';
+import { clusterOf, draftOf, incidentIdOf, isCheck, nodeOf, outagesOf } from './state-alerts.ts';
 import { beganAt, wordingOf } from './topic.ts';
 import type { Draft, Facts } from './topic.ts';
 
@@ -46,12 +47,15 @@ const recoveryOf = (
   const effect = effectOf(cluster);
   const isUntold = !alerts.some(({ id }) => heard.has(id));
   const outages = alerts.filter(isOutage);
-  if (outages.length > 0) {
-    if (harmsClients(effect) || effect === 'hides') return null;
-    const ms = lengthOf(outages, since);
-    const lost = outages.every(({ labels }) => labels.alertname === 'GroupsWithoutLeader')
-      ? 'some'
-      : 'writes';
+  if (outages.length > 0 && (harmsClients(effect) || effect === 'hides')) return null;
+  const recorded = outagesOf(outages, cluster, projection);
+  // Some systems take writes without a leader. An incident that has closed no longer says whether they did.
+  const needsLeader = cluster.quorum !== null && QUORUM[cluster.quorum.rule].stopsWithoutLeader;
+  if (recorded.length > 0 || (outages.length > 0 && needsLeader)) {
+    // The record also has the seconds before an alert's condition held.
+    const ms = Math.max(lengthOf(outages, since), ...recorded.map(({ lastMs = 0 }) => lastMs));
+    const lost =
+      recorded.length > 0 && recorded.every(({ isPartial }) => isPartial === true) ? 'some' : 'writes';
     const title = isUntold
       ? message('past.outage', { name, ms, lost })
       : message('notice.writes-again', { name, ms, lost });

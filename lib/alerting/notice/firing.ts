@@ -4,17 +4,19 @@ import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import { clusterSummary, impactSentence } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
 import { isSilent } from '#lib/diagnosis/summary/sentences.ts';
-import type { ClusterStatus, IncidentStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
+import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, findingsIn, harmsClients } from '#lib/model/clusters/finding.ts';
+import type { ShownFinding } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
 import { formatInstant } from '#lib/model/time.ts';
 import { checkIn } from '#lib/model/titles.ts';
 
+import { alertSeverity } from '../notify/message-severity.ts';
 import { isOutage } from '../notify/outages.ts';
 import type { RoutedAlert } from '../notify/routed-alert.ts';
 import { firingWording, riskOfAlert } from './alert-wording.ts';
-import { clusterOf, draftOf, incidentIdOf, isCheck, nodeOf } from './state-alerts.ts';
+import { clusterOf, draftOf, incidentIdOf, isCheck, nodeOf, outagesOf } from './state-alerts.ts';
 import { wordingOf } from './topic.ts';
 import type { Draft, Facts, Wording } from './topic.ts';
 
@@ -25,6 +27,10 @@ const MAX_REASON = 60;
 
 /** A page shows the state beside its headline. A lock screen has only that, so it says what clients notice. */
 const forLockScreen = (summary: Summary): Summary => {
+  const [present, ...rest] = summary.impact;
+  // A page leads with an outage that is over, but this message is about what is still wrong.
+  if (summary.title.code === 'summary.resumed' && present !== undefined)
+    return forLockScreen({ ...summary, title: present, impact: [...rest, summary.title] });
   const { title, impact } = summary;
   const name = String(title.params.name);
   const has = (code: string): boolean => impact.some((text) => text.code === code);
@@ -40,42 +46,63 @@ const forLockScreen = (summary: Summary): Summary => {
   };
 };
 
-/** With the reason, if that takes only a few words. */
-const downTitle = (node: NodeStatus): Text => {
-  const { id, failure } = node;
-  const error = failure?.error ?? '';
-  if (error !== '' && error.length <= MAX_REASON) return message('notice.failing', { node: id, error });
-  const reason = failure === undefined ? (isCrashed(node) ? 'refused' : 'silent') : 'other';
-  return message('notice.down', { node: id, reason });
+/** That a node is down, with the reason if that takes only a few words. @returns also what the title leaves to the cause */
+const downTexts = (
+  node: NodeStatus,
+  name: string,
+  url: string | null,
+): { readonly title: Text; readonly cause: readonly Text[] } => {
+  const { failure } = node;
+  if (failure === undefined) {
+    const isRefused = isCrashed(node);
+    const title = message('notice.down', { name, reason: isRefused ? 'refused' : 'silent' });
+    return { title, cause: isRefused ? [message('suspicion.crashed')] : [] };
+  }
+  const title = message('notice.down', { name, reason: 'other' });
+  if (failure.error === '') return { title, cause: [message('check.reason', { ...failure })] };
+  const error = failure.error.replace(`${url} `, '');
+  const [, status, expected] = /^answered (\d{3})\b.*, expected (.+)$/.exec(error) ?? [];
+  if (status !== undefined && expected !== undefined)
+    return {
+      title: message('notice.failing', { name, error: `HTTP ${status}` }),
+      cause: [message('notice.status', { status, expected })],
+    };
+  return error.length <= MAX_REASON
+    ? { title: message('notice.failing', { name, error }), cause: [] }
+    : { title, cause: [message('notice.error', { error: failure.error })] };
 };
+
+/** Causes that only say what those texts and the line with the time do. */
+const RESTATED =
+  /^(?:check\.reason|suspicion\.crashed|cause\.process-gone(?:\.refused)?|incident\.nodes\.silent)$/;
 
 const nodeWording = (alert: RoutedAlert, node: NodeStatus, cluster: ClusterStatus, facts: Facts): Wording => {
   const { id, name, state, since, conditions = [] } = node;
   const url = checkIn(facts.naming, cluster.id)?.url ?? null;
-  const impact = isCheck(cluster) ? [] : [impactSentence(cluster)];
+  const isAlone = cluster.members.length === 1;
+  const impact = isAlone ? [] : [impactSentence(cluster)];
   if (!isSilent(node)) {
     const isUnstable = alert.labels.alertname !== 'NodeDegraded';
     const title = message(isUnstable ? 'notice.unstable' : 'notice.degraded', { node: id });
     return wordingOf({ title, impact, ...(conditions.length > 0 && conditionCause(node)) }, facts);
   }
-  const title = state === 'down' ? downTitle(node) : message('notice.suspect', { node: id });
+  const own =
+    state === 'down'
+      ? downTexts(node, isAlone ? cluster.id : id, url)
+      : { title: message('notice.suspect', { node: id }), cause: [] };
   const { cause, next } = nodeCause(node, [cluster]);
-  // The title or the line with the time has said these.
-  const isSaid = ({ code }: Text): boolean =>
-    (code === 'check.reason' && title.code === 'notice.failing') ||
-    /^(?:cause\.process-gone(?:\.refused)?|incident\.nodes\.silent)$/.test(code);
-  const rest = cause.filter((text) => !isSaid(text));
-  const sinceAt = formatInstant(
-    node.lastHeardAt == null || isCrashed(node) ? since : Math.min(since, node.lastHeardAt),
-  );
+  const further = cause.filter(({ code }) => state !== 'down' || !RESTATED.test(code));
+  // Silence is called a failure some seconds after it began.
+  const isQuiet = !isCrashed(node) && node.failure === undefined;
+  const sinceAt = formatInstant(isQuiet ? Math.min(since, node.lastHeardAt ?? since) : since);
   return wordingOf(
     {
-      title,
+      title: own.title,
       impact: [
         url === null ? message('notice.since', { sinceAt }) : message('notice.url-since', { url, sinceAt }),
         ...impact,
       ],
-      cause: rest.length === 0 && isCrashed(node) ? [message('suspicion.crashed')] : rest,
+      cause: further.length > 0 ? further : own.cause,
       next: next ?? message('next.logs', { nodes: name }),
     },
     facts,
@@ -88,20 +115,28 @@ const ALERTS_OF_KIND = new Map(Object.entries(KINDS).map(([name, kind]) => [name
 const isSummarized = (alert: RoutedAlert, cluster: ClusterStatus, { projection }: Facts): boolean => {
   const { alertname, node } = alert.labels;
   if (cluster.level === 'healthy' || isCheck(cluster)) return false;
-  if (isOutage(alert)) return harmsClients(effectOf(cluster));
+  const isOf = ({ kind }: ShownFinding): boolean =>
+    ALERTS_OF_KIND.get(kind)?.some(({ name }) => name === alertname) === true;
+  // Some systems take writes without a quorum.
+  if (isOutage(alert)) return harmsClients(effectOf(cluster)) || findingsIn(cluster).some(isOf);
   if (node !== undefined) {
     const status = nodeOf(alert, projection);
     return status !== undefined && (isSilent(status) || status.conditions !== undefined);
   }
-  const deciding = ALERTS_OF_KIND.get(findingsIn(cluster)[0]?.kind ?? '') ?? [];
   return (
-    isGeneral(alertname) || harmsClients(effectOf(cluster)) || deciding.some(({ name }) => name === alertname)
+    isGeneral(alertname) || harmsClients(effectOf(cluster)) || findingsIn(cluster).slice(0, 1).some(isOf)
   );
 };
+
+/** Whether alerts are only warnings, although the clients of a cluster suffer. A route may select them, and their title must not be that of the outage. */
+const isBeside = (alerts: readonly RoutedAlert[], cluster: ClusterStatus): boolean =>
+  harmsClients(effectOf(cluster)) &&
+  alerts.every((alert) => alertSeverity(alert) !== 'critical' && !isOutage(alert));
 
 /** Whether alerts are about a cluster as a whole, and not only about some of the nodes that have failed. */
 const isWhole = (alerts: readonly RoutedAlert[], cluster: ClusterStatus, { projection }: Facts): boolean => {
   const named = new Set(alerts.map(({ labels }) => labels.node));
+  if (isBeside(alerts, cluster)) return false;
   const isFailed = (id: string): boolean => projection.nodes.get(id)?.state === 'down';
   if (named.has(undefined)) return true;
   // A job that has lost one node is no news apart from that node.
@@ -116,7 +151,8 @@ const singleDrafts = (alerts: readonly RoutedAlert[], cluster: ClusterStatus, fa
       draftOf(own, (alert) => {
         const node = nodeOf(alert, facts.projection);
         if (node !== undefined) return nodeWording(alert, node, cluster, facts);
-        return isOutage(alert) && effectOf(cluster) !== 'hides'
+        const hasStopped = isOutage(alert) && outagesOf([alert], cluster, facts.projection).length > 0;
+        return hasStopped && effectOf(cluster) !== 'hides'
           ? wordingOf(
               { title: message('notice.intermittent', { name: cluster.id }), impact: [cluster.sentence] },
               facts,
@@ -125,22 +161,17 @@ const singleDrafts = (alerts: readonly RoutedAlert[], cluster: ClusterStatus, fa
       }),
   );
 
-const clusterDrafts = (
-  alerts: readonly RoutedAlert[],
-  cluster: ClusterStatus,
-  incident: IncidentStatus | undefined,
-  facts: Facts,
-): Draft[] => {
+const clusterDrafts = (alerts: readonly RoutedAlert[], cluster: ClusterStatus, facts: Facts): Draft[] => {
   const summarized = alerts.filter((alert) => isSummarized(alert, cluster, facts));
   if (summarized.length === 0 || !isWhole(summarized, cluster, facts))
     return singleDrafts(alerts, cluster, facts);
-  const word = (): Wording => {
-    // An incident also remembers a failover, but a job may have several, and it is written a moment later.
-    const isOwn = incident?.clusters.length === 1 && !harmsClients(effectOf(cluster));
-    const summary =
-      (isOwn ? incident.summary : undefined) ??
-      clusterSummary(cluster, (id) => facts.projection.nodes.get(id));
-    return wordingOf(forLockScreen(summary), facts);
+  const statusOf = (id: string): NodeStatus | undefined => facts.projection.nodes.get(id);
+  const word = (first: RoutedAlert): Wording => {
+    const [only] = cluster.members.flatMap(({ node }) => statusOf(node) ?? []);
+    // Of a server without replicas, nobody would say that it has no primary.
+    return only?.state === 'down' && cluster.members.length === 1
+      ? nodeWording(first, only, cluster, facts)
+      : wordingOf(forLockScreen(clusterSummary(cluster, statusOf)), facts);
   };
   const told = new Set(summarized);
   return [
@@ -156,15 +187,20 @@ const clusterDrafts = (
 const incidentDrafts = (alerts: readonly RoutedAlert[], id: string | undefined, facts: Facts): Draft[] => {
   const { projection } = facts;
   const found = projection.incidents.get(id ?? '');
-  const incident = found?.endedAt === null ? found : undefined;
   const byCluster = Map.groupBy(alerts, (alert) => clusterOf(alert, projection));
-  const summary = incident?.summary;
+  const summary = found?.endedAt === null ? found.summary : undefined;
   // A route may select a part of an incident. The summary is about its worst cluster.
   const worst = projection.clusters.get(summary?.subjects.find(({ kind }) => kind === 'cluster')?.id ?? '');
-  if (summary !== undefined && byCluster.size > 1 && worst !== undefined && byCluster.has(worst))
+  if (
+    summary !== undefined &&
+    byCluster.size > 1 &&
+    worst !== undefined &&
+    byCluster.has(worst) &&
+    !isBeside(alerts, worst)
+  )
     return draftOf(alerts, () => wordingOf(forLockScreen(summary), facts));
   return [...byCluster].flatMap(([cluster, own]) =>
-    cluster === undefined ? [] : clusterDrafts(own, cluster, incident, facts),
+    cluster === undefined ? [] : clusterDrafts(own, cluster, facts),
   );
 };
 

@@ -29,13 +29,13 @@ test('a dead check says why, since when in which zone, and what to do, and its e
   assert.deepEqual(titles(fleet.send()), ['shop is up again after 45 s']);
 });
 
-test('an error is in the title or in the cause, but not in both', () => {
+test('the title has a few words of an error, and the cause the rest', () => {
   const fleet = createFleet(APART);
-  fleet.fail('shop', { failure: { kind: 'answer', error: 'HTTP 503' } });
+  fleet.fail('shop', { failure: { kind: 'answer', error: 'answered 503 (text, 2 bytes), expected 2xx' } });
   fleet.fail('api', { failure: { kind: 'answer', error: 'x'.repeat(80) } });
   assert.partialDeepStrictEqual(fleet.send(), [
-    { title: 'shop is down (HTTP 503)', cause: undefined },
-    { title: 'api is down', cause: `Reason: ${'x'.repeat(80)}.` },
+    { title: 'shop is down (HTTP 503)', cause: 'It answers with the status 503, and 2xx is expected.' },
+    { title: 'api is down', cause: `${'x'.repeat(80)}.` },
   ]);
 });
 

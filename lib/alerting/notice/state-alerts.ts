@@ -1,6 +1,6 @@
 import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import { isOfState } from '#lib/alerting/told-by-verdict.ts';
-import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
+import type { ClusterStatus, IncidentStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 
 import { severityRank } from '../notify/message-severity.ts';
 import { isOutage } from '../notify/outages.ts';
@@ -23,6 +23,16 @@ export const nodeOf = ({ labels }: RoutedAlert, { nodes }: Projection): NodeStat
 /** An incident may have opened, or been merged, since the alert began. */
 export const incidentIdOf = (alert: RoutedAlert, projection: Projection): string | undefined =>
   incidentOfAlert(projection, { ...alert, activeAt: beganAt(alert) });
+
+/** What the incidents of some alerts have recorded of failed writes to a cluster. */
+export const outagesOf = (
+  alerts: readonly RoutedAlert[],
+  { id }: ClusterStatus,
+  projection: Projection,
+): NonNullable<IncidentStatus['outages']> =>
+  alerts
+    .flatMap((alert) => projection.incidents.get(incidentIdOf(alert, projection) ?? '')?.outages ?? [])
+    .filter(({ cluster }) => cluster === id);
 
 export const isCheck = ({ system, members }: ClusterStatus): boolean =>
   system === 'heartbeats' && members.length === 1;

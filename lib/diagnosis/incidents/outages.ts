@@ -29,8 +29,9 @@ export const continuedOutages = (
     const cluster = clusters.get(outage.cluster);
     const changedAt = cluster?.since ?? at;
     const present = outageOf(cluster);
-    return present !== null && keyOf(present) === key
-      ? { ...outage, since: since ?? changedAt }
-      : { ...outage, ms: ms + Math.max(0, changedAt - (since ?? changedAt)), since: null };
+    if (present !== null && keyOf(present) === key) return { ...outage, since: since ?? changedAt };
+    if (since === null) return outage;
+    const lastMs = Math.max(0, changedAt - since);
+    return { ...outage, ms: ms + lastMs, lastMs, since: null };
   });
 };

@@ -21,7 +21,7 @@ const draftOf = (type: ReceiverType) =>
     matchers: z.array(z.string().max(2000)).max(100).default([]),
     groupBy: z.array(z.string().max(200)).max(100).default(['alertname']),
     /** Whether to send one message per incident. `groupBy` then applies only to alerts without an incident. */
-    byIncident: z.boolean().default(type.isPager === true),
+    byIncident: z.boolean().default(type.isForPrograms !== true),
     groupWaitMs: waitMs.default(30_000),
     groupIntervalMs: waitMs.min(1000).default(300_000),
     repeatIntervalMs: waitMs.min(1000).default(14_400_000),

@@ -16,6 +16,7 @@ import { nameOf } from '#lib/storage/postgres/settings.ts';
 import type { PostgresSettings } from '#lib/storage/postgres/settings.ts';
 import type { Schema } from '#lib/storage/state/schema.ts';
 
+import { carryOver } from './backup/carry-over.ts';
 import { SCRATCH } from './backup/replace.ts';
 import { folderHasState } from './left-behind.ts';
 
@@ -147,7 +148,11 @@ export const restoreState = async (
       'this backup is from an earlier release; stop Quorate, and restore it with --data and --config',
     );
   await exclusively(settings, mustBeStopped, async (db) => {
-    if (await hasState(db)) await download(db, newFolder(folder, 'replaced-postgres'));
+    if (await hasState(db)) {
+      const replaced = newFolder(folder, 'replaced-postgres');
+      await download(db, replaced);
+      carryOver(replaced, unpacked);
+    }
     await upload(db, unpacked);
   });
   removeState(unpacked);

@@ -60,6 +60,7 @@ import { serveSeries } from '#lib/traces/service/span-series.ts';
 import { targetsOf } from '#lib/metrics/service/targets.ts';
 import type { Naming } from '#lib/model/titles.ts';
 
+import { takeRestoreMark } from '#lib/data-folder/backup/restore-mark.ts';
 import { createPodChanges } from '#lib/maintenance/service/pod-changes.ts';
 import type { PodReport } from '#lib/model/clusters/pod.ts';
 import { reopenJsonLogs } from '#lib/runtime/json-log.ts';
@@ -294,7 +295,11 @@ export const createData = (options: DataOptions, around: Surroundings): ThreadCo
     around.noteStoredUntil(storedUntil).catch(() => undefined); // only its answer can be late
     if (options.term !== undefined) await endRemovedNodes(options, samples, select, storage, clock);
     await repairAlertLog(log, events.projection(), await reader.alerts());
-    await alerting.restore(reader, lastAliveAt === null ? 0 : clock.wall() - lastAliveAt);
+    await alerting.restore(
+      reader,
+      lastAliveAt === null ? 0 : clock.wall() - lastAliveAt,
+      takeRestoreMark(options.folder),
+    );
     ready = true;
     await watch.restore();
     await canary.start(signal);

@@ -85,6 +85,8 @@ export interface AlertChecks extends ResponseChecks {
   readonly isOutOfHours?: (alert: RoutedAlert, at: Ms) => boolean;
   /** Whether its rule is one of the rule builder, and not one that was written for Prometheus. */
   readonly isFromBuilder?: (alert: RoutedAlert) => boolean;
+  /** Whether it has ended, and may only have fired in a backup that was restored. */
+  readonly isEcho?: (alert: RoutedAlert) => boolean;
   /** Records what becomes of resolved alerts. */
   readonly resolutions?: Resolutions;
 }
@@ -230,7 +232,7 @@ export const nextFlushOf = (group: Group, checks: AlertChecks, at: Ms): Ms => {
 export const noteUntold = (group: Group, alert: RoutedAlert, checks: AlertChecks): void => {
   const { id, startsAt, endsAt } = alert;
   if (endsAt === null || !isUrgent(alert, checks) || isReportedIn(group.memory, id)) return;
-  if (isBeingTold(group.memory, id)) return;
+  if (isBeingTold(group.memory, id) || checks.isEcho?.(alert) === true) return;
   const isHeld =
     checks.isMuted(alert, startsAt) ||
     isDeferred(alert, checks, startsAt) ||

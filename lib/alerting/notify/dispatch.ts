@@ -143,6 +143,8 @@ export interface Dispatcher {
   incidentMessage(groupId: string, key: string): IncidentMessage | null;
   /** Whether a flush has anything to process. */
   isDue(at: Ms, isHeld?: IsHeld): boolean;
+  /** The ids of the firing alerts of a group. */
+  firingIn(groupId: string): string[];
   /** Whether any group still has to report the alert. */
   holds(alertId: string): boolean;
   /** The receiver that still has to be notified that the alert fires; null: none. */
@@ -383,6 +385,10 @@ export const createDispatcher = (
     },
     isDue: (now, isHeld) =>
       before.values().some(isOrphan(now)) || dueGroups(now, isHeld).next().done !== true,
+    firingIn: (groupId) =>
+      [...(groups.get(groupId)?.alerts.values() ?? [])].flatMap(({ id, endsAt }) =>
+        endsAt === null ? id : [],
+      ),
     holds: (alertId) => groupsOf.has(alertId),
     decisions: (alertId, now) =>
       (groupsOf.get(alertId) ?? []).flatMap((group) => {

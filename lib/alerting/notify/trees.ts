@@ -90,6 +90,7 @@ export const createTreeDispatchers = (
     incidentMessage: (groupId, key) =>
       all.flatMap((tree) => tree.incidentMessage(groupId, key) ?? [])[0] ?? null,
     isDue: (now, isHeld) => all.some((tree) => tree.isDue(now, isHeld)),
+    firingIn: (groupId) => all.flatMap((tree) => tree.firingIn(groupId)),
     holds: (alertId) => all.some((tree) => tree.holds(alertId)),
     decisions: (alertId, now) => all.flatMap((tree) => tree.decisions(alertId, now)),
     owedTo: (alertId, now) => {

@@ -43,7 +43,7 @@ import { variantsOf } from '../rules/overrides/variants.ts';
 import type { EnrichOptions } from '../rules/enrich.ts';
 import { repeatsOf } from '../rules/repeats.ts';
 import { createExpressions } from '../rules/service/expressions.ts';
-import type { GroupSurroundings } from '../rules/group.ts';
+import type { GroupSurroundings, RuleState } from '../rules/group.ts';
 import { followSystems, monitoredSystems } from '../rules/service/monitored-systems.ts';
 import { preview, remotePreview } from '../rules/service/preview.ts';
 import { createRuleEdits } from '../rules/service/rule-edits.ts';
@@ -89,8 +89,9 @@ export interface Alerting {
   /**
    * Continues from the stored state.
    * @param downMs how long no rules were evaluated; negative: the clock was set back
+   * @param isFromBackup whether the data was just restored from a backup
    */
-  restore(reader: StateReader, downMs: Ms): Promise<void>;
+  restore(reader: StateReader, downMs: Ms, isFromBackup?: boolean): Promise<void>;
   /** Never rejects: a failure is reported as that of a task. */
   configure(config: AlertsConfig): Promise<void>;
   /** Waits until the rule files of the last configuration are read. @returns why some are rejected */
@@ -143,6 +144,10 @@ const routed = ({ notify, externalLabels, self }: AlertsConfig): unknown => [
   externalLabels,
   self.externalUrl,
 ];
+
+/** Whether an evaluation since the start has had the samples of an alert. */
+const isEvaluated = ({ health, alerts }: RuleState, alertId: string): boolean =>
+  health === 'ok' && alerts.get(alertId)?.held?.by !== 'no-data';
 
 /** Where alerts come from: our own rules, and other programs. Both store their transitions in the same way. */
 const createSources = (
@@ -293,6 +298,10 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     known,
     silencedBy: silences.silencedBy.bind(silences),
     isMaintained: (...alert) => silences.withheldBy(...alert).length > 0,
+    isSeenSince: (alert, at) =>
+      isExternal(alert)
+        ? (external.leaseOf(alert.id)?.updatedAt ?? 0) >= at
+        : isEvaluated(manager.stateOf(alert.ruleId), alert.id),
     acknowledgedUntil: (id) => handledUntil(id, projection()),
   });
   const { external, manager } = createSources(options, {
@@ -393,12 +402,12 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       notifications.accepted(change);
     },
     refused: (change) => notifications.refused(change),
-    restore: async (reader, downMs) => {
+    restore: async (reader, downMs, isFromBackup = false) => {
       await Promise.all([repositories.restore(reader), silences.restore(reader)]);
       if (!isStandby) await watchdogs.restore(reader, downMs);
       if (!isStandby && downMs < 0) await silences.setBack(-downMs);
       files.restore();
-      const alerts = isStandby ? [] : await notifications.restore(reader);
+      const alerts = isStandby ? [] : await notifications.restore(reader, isFromBackup);
       route();
       external.restore(alerts.filter(isExternal));
       await manager.restore(

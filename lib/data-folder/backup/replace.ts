@@ -4,6 +4,8 @@ import path from 'node:path';
 import { isReplaced, newName } from '#lib/storage/contents.ts';
 import { syncToDisk } from '#lib/storage/files.ts';
 
+import { carryOver } from './carry-over.ts';
+
 /** Folders in the data folder. Their names say how far a restore is, so that it can go on after a crash. */
 
 /** Backups that are being sent, received or checked. */
@@ -31,6 +33,8 @@ export const finishRestore = (folder: string): string | null => {
   for (const name of [SCRATCH, ...globSync('snapshots/*Z-*.tmp', { cwd: folder })])
     if (existsSync(at(name))) rmSync(at(name), { recursive: true, force: true });
   if (existsSync(at(STAGED))) {
+    // Only now has the last message been sent. Once the old data moves, it is incomplete.
+    if (!existsSync(at(OLD))) carryOver(folder, at(STAGED));
     mkdirSync(at(OLD), { recursive: true, mode: 0o700 });
     move(readdirSync(folder).filter(isReplaced), folder, at(OLD));
     renameSync(at(STAGED), at(INCOMING));

@@ -144,6 +144,7 @@ test('a restore that is interrupted at any step is finished by the next start', 
     'folder.json',
     'head.db',
     'logs/2.segment',
+    'restore.recent',
     'state.db',
   ]);
   const { renameSync } = fs;
@@ -157,8 +158,8 @@ test('a restore that is interrupted at any step is finished by the next start', 
     t.mock.restoreAll();
     syncBuiltinESMExports();
   });
-  // Five old entries, five new ones, and the folders of both.
-  for (let steps = 0; steps < 12; steps += 1) {
+  // Five old entries, six new ones, and the folders of both.
+  for (let steps = 0; steps < 13; steps += 1) {
     const folder = path.join(root, `killed-${steps}`);
     cpSync(staged, folder, { recursive: true });
     left = steps;

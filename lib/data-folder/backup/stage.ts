@@ -13,6 +13,7 @@ import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { assertKnownFormat } from '../format.ts';
 import { invalidBackup, readArchive } from './archive.ts';
 import { SCRATCH, STAGED } from './replace.ts';
+import { markRestored } from './restore-mark.ts';
 
 /** What a restore leaves free for the monitor that runs meanwhile. */
 const SPARE_BYTES = 64 * 1024 * 1024;
@@ -88,6 +89,7 @@ export const stageRestore = async (
       throw invalidBackup(messageOf(cause));
     });
     await amend(unpacked);
+    markRestored(unpacked);
     for (const name of await readdir(unpacked))
       if (JOURNALLED_FOLDERS.includes(name)) syncToDisk(path.join(unpacked, name));
     syncToDisk(unpacked);

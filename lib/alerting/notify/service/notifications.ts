@@ -27,6 +27,8 @@ import type { StateLog } from '#lib/storage/state-log.ts';
 import type { OutboxRow, StateChange, StateReader } from '#lib/storage/state/state-store.ts';
 
 import { addressOf } from '../addressing.ts';
+import { afterRestore } from '../after-restore.ts';
+import type { AfterRestore } from '../after-restore.ts';
 import type { Notification } from '../alert-group.ts';
 import type { Decision } from '../decision.ts';
 import type { Flush } from '../dispatch.ts';
@@ -68,6 +70,8 @@ export interface NotificationOptions extends IncidentJoinOptions {
   readonly silencedBy: (alert: Matched, at: Ms) => readonly string[];
   /** Whether a maintenance explains an alert that began at `since`. */
   readonly isMaintained?: (alert: Matched, at: Ms, since?: Ms) => boolean;
+  /** Whether an alert was evaluated or posted since the start, which was at that time. Absent: all were. */
+  readonly isSeenSince?: (alert: Alert, at: Ms) => boolean;
   /** When the acknowledgement of an alert ends; 0: nobody acknowledged it. */
   readonly acknowledgedUntil: (alertId: string) => Ms;
   readonly pause: (ms: Ms, signal: AbortSignal) => Promise<void>;
@@ -201,6 +205,8 @@ export class Notifications {
     (alert) => this.#options.ruleOf?.(alert) ?? null,
   );
   readonly #rest = createWakeable((ms, signal) => this.#options.pause(ms, signal));
+  /** Null: the data isn't from a backup. */
+  #afterRestore: AfterRestore | null = null;
   #routing = NOWHERE;
   #dispatcher: TreeDispatchers;
   #isOnCall = createRoster([]);
@@ -216,6 +222,7 @@ export class Notifications {
         id === CANARY_RECEIVER ? options.canary.receiver() : this.#routing.receivers.get(id),
       signal: this.#stopping.signal,
       incidentMessageOf: ({ groupId, key }) => this.#dispatcher.incidentMessage(groupId, key),
+      isPaused: (groupId) => this.#awaitsEvaluation(groupId),
       firesAny: (ids, fingerprints) => ids.some((id) => this.#firesAs(id, fingerprints)),
       onEnd: ({ groupId, key, state }, receipt) =>
         this.#ended(this.#dispatcher.settled(groupId, key, state === 'sent', receipt)),
@@ -238,9 +245,17 @@ export class Notifications {
    * Reads the stored state.
    * @returns the stored alerts
    */
-  async restore(reader: StateReader): Promise<Alert[]> {
+  async restore(reader: StateReader, isFromBackup = false): Promise<Alert[]> {
     this.#reload = () => readInto(this.#memories, this.#alerts, reader, this.#options.clock);
     const stored = await this.#reload();
+    if (isFromBackup) {
+      const at = this.#options.clock.wall();
+      const firing = new Set(stored.flatMap(({ id, state }) => (state === 'firing' ? id : [])));
+      this.#afterRestore = afterRestore(at, firing, (id) => {
+        const alert = this.#alerts.get(id);
+        return alert === undefined || this.#options.isSeenSince?.(alert, at) !== false;
+      });
+    }
     this.#inhibitions.restart(this.#routing.inhibitRules, this.#alerts.values());
     for (const row of (await reader.recentOutbox(REMEMBERED_ROWS)).reverse()) this.#keep(row);
     const waiting = await reader.outbox('waiting', WAITING_ROWS);
@@ -368,7 +383,10 @@ export class Notifications {
   placed(alert: Alert): Alert {
     const known = this.#alerts.get(alert.id);
     // A firing alert stays in its groups, even if an incident opens or its node moves. They have to report its end.
-    if (known?.state === 'firing') return { ...alert, incident: known.incident, clusters: known.clusters };
+    // So does one that only the states of a backup have ended.
+    const isSettling = this.#afterRestore?.isSettling(this.#options.clock.wall()) === true;
+    if (known !== undefined && (known.state === 'firing' || isSettling))
+      return { ...alert, incident: known.incident, clusters: known.clusters };
     const projection = this.#options.projection();
     const clusters = isExternal(alert) ? nodeClusters(projection, alert.labels) : [];
     return inMergedIncident(projection, clusters.length === 0 ? alert : { ...alert, clusters });
@@ -411,6 +429,15 @@ export class Notifications {
     await sender.close();
   }
 
+  #awaitsEvaluation(groupId: string): boolean {
+    const firing = (): string[] => this.#dispatcher.firingIn(groupId);
+    return this.#afterRestore?.holds(firing, this.#options.clock.wall()) === true;
+  }
+
+  #isHeld(groupId: string): boolean {
+    return this.#outbox.isHeld(groupId) || this.#awaitsEvaluation(groupId);
+  }
+
   #isMuted(routed: RoutedAlert, at: Ms): boolean {
     const alert = this.#alerts.get(routed.id) ?? routed;
     return (
@@ -450,6 +477,7 @@ export class Notifications {
         isOutOfHours: (alert, at) => this.#isOutOfHours(alert, at),
         isFromBuilder: (alert) =>
           isFromBuilder(this.#options.ruleOf?.(this.#alerts.get(alert.id) ?? alert) ?? null),
+        isEcho: (alert) => this.#afterRestore?.isEcho(alert) === true,
         resolutions: this.#resolutions,
         acknowledgedUntil: this.#options.acknowledgedUntil,
         isOnCall: (receiver, at) => this.#isOnCall(receiver, at),
@@ -491,7 +519,7 @@ export class Notifications {
 
   /** Stores the messages of the groups that are due. */
   async #storeDue(signal: AbortSignal): Promise<void> {
-    if (!this.#dispatcher.isDue(this.#options.clock.wall(), (id) => this.#outbox.isHeld(id))) return;
+    if (!this.#dispatcher.isDue(this.#options.clock.wall(), (id) => this.#isHeld(id))) return;
     await this.#store(
       (at) => ({ ...this.#flushNow(at), alerts: { put: [], remove: this.#release() } }),
       signal,
@@ -515,7 +543,7 @@ export class Notifications {
   }
 
   #flushNow(at: Ms): StateChange {
-    const { change, rows } = this.#changeOf(this.#dispatcher.flush(at, (id) => this.#outbox.isHeld(id)));
+    const { change, rows } = this.#changeOf(this.#dispatcher.flush(at, (id) => this.#isHeld(id)));
     for (const row of rows) this.#keep(row);
     return change;
   }

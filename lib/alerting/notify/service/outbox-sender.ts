@@ -39,6 +39,8 @@ export interface SenderOptions {
   readonly duty?: Duty | undefined;
   /** Asked before each attempt, because it depends on what became of the group's earlier messages. */
   readonly incidentMessageOf: (row: OutboxRow) => IncidentMessage | null;
+  /** Whether a group must send nothing for now. */
+  readonly isPaused?: (groupId: string) => boolean;
   /** Whether one of the alerts fires now, and has one of the fingerprints. */
   readonly firesAny: (alertIds: readonly string[], fingerprints: ReadonlySet<string>) => boolean;
   /** Whether alerts of a message have ended or were muted since. @param isFiring it reports some as firing */
@@ -185,7 +187,7 @@ export class OutboxSender {
 
   /** Starts to send the messages that are due; returns immediately. */
   turn(): void {
-    const { clock, signal, duty } = this.#options;
+    const { clock, signal, duty, isPaused } = this.#options;
     if (signal.aborted) return;
     const queues = this.#queues();
     const backlogs = new Map<Lane, number>();
@@ -198,8 +200,8 @@ export class OutboxSender {
       const [row] = rows;
       const { lane } = first;
       const { throttle } = lane;
-      if (this.#onTheWay.has(row.key) || (duty?.standing() === 'quiet' && row.receiver !== CANARY_RECEIVER))
-        continue;
+      const mustWait = duty?.standing() === 'quiet' || isPaused?.(row.groupId) === true;
+      if (this.#onTheWay.has(row.key) || (mustWait && row.receiver !== CANARY_RECEIVER)) continue;
       const isReady =
         (throttle.isAway || isDue(row, clock.wall())) && throttle.allows(urgency, now, row.groupId);
       const isBehind = rows.length > 1 && (throttle.isFailing || (backlogs.get(lane) ?? 0) > MAX_BACKLOG);

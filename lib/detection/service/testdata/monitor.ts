@@ -11,6 +11,7 @@ import { createPushKeys, openPushKeyPair } from '#lib/alerting/receivers/service
 import { createCanary } from '#lib/alerting/self/service/canary.ts';
 import { createAlerting } from '#lib/alerting/service/alerting.ts';
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
+import { takeRestoreMark } from '#lib/data-folder/backup/restore-mark.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
 import { createHistoryReads } from '#lib/events/service/history.ts';
@@ -124,7 +125,7 @@ remote: () => { throw new Error('this monitor has no metrics store'); },
     config,
     pause: () => tick(),
   });
-  await alerting.restore(reader, downMs);
+  await alerting.restore(reader, downMs, takeRestoreMark(folder));
   const work = alerting.run(Promise.resolve(), stopping.signal);
   const down = (node: string, value: number): void =>
     samples.appender().append({

@@ -61,6 +61,8 @@ export interface SenderOptions {
 const MAX_BACKLOG = 20;
 /** A message that was just written isn't checked, or a group that changes all the time would never send one. */
 const FRESH_MS: Ms = 1000;
+/** `ReceiverFailing` ends within this time after its receiver is back. */
+const RECOVERY_MS: Ms = 30_000;
 /** An older message gets the present cause and values. */
 const STALE_MS: Ms = 10_000;
 
@@ -96,6 +98,8 @@ const withLink = (
 interface Content extends Pick<StoredMessage, 'integration'> {
   readonly isReadable: boolean;
   readonly isMissed?: boolean;
+  /** It only says that its own receiver fails, which is over as soon as a message arrives. So it goes last. */
+  readonly isAboutItself?: boolean;
   readonly urgency: number;
   /** The fingerprints of the alerts that it reports as firing, and as resolved. */
   readonly firing: ReadonlySet<string>;
@@ -105,14 +109,20 @@ interface Content extends Pick<StoredMessage, 'integration'> {
 const fingerprintsIn = ({ alerts }: WebhookPayload, state: WebhookPayload['status']): ReadonlySet<string> =>
   new Set(alerts.flatMap(({ status, fingerprint }) => (status === state ? fingerprint : [])));
 
+const saysThatItFails = ({ status, alerts, receiver }: WebhookPayload): boolean =>
+  status === 'firing' &&
+  alerts.every(({ labels }) => labels.alertname === 'ReceiverFailing' && labels.subject === receiver);
+
 const contentOf = (row: OutboxRow): Content => {
   try {
     const message = storedMessageIn(row);
+    const isAboutItself = saysThatItFails(message);
     return {
+      isAboutItself,
       isReadable: true,
       isMissed: message.isMissed === true,
       integration: message.integration,
-      urgency: urgencyOf(message),
+      urgency: isAboutItself ? -1 : urgencyOf(message),
       firing: fingerprintsIn(message, 'firing'),
       resolved: fingerprintsIn(message, 'resolved'),
     };
@@ -127,6 +137,8 @@ interface Lane {
   readonly failures: ReturnType<typeof createFailureLog>;
   readonly isPager: boolean;
   acceptedAt?: Ms;
+  /** When it last accepted a message after it had been away, on the monotonic clock. */
+  backAt?: Ms;
 }
 
 /** Where a waiting message goes, and how soon. */
@@ -202,6 +214,8 @@ export class OutboxSender {
       const { throttle } = lane;
       const mustWait = duty?.standing() === 'quiet' || isPaused?.(row.groupId) === true;
       if (this.#onTheWay.has(row.key) || (mustWait && row.receiver !== CANARY_RECEIVER)) continue;
+      if (first.isAboutItself === true && rows.length === 1 && now - (lane.backAt ?? -Infinity) < RECOVERY_MS)
+        continue;
       const isReady =
         (throttle.isAway || isDue(row, clock.wall())) && throttle.allows(urgency, now, row.groupId);
       const isBehind = rows.length > 1 && (throttle.isFailing || (backlogs.get(lane) ?? 0) > MAX_BACKLOG);
@@ -483,6 +497,7 @@ export class OutboxSender {
     if (outcome === 'rejected') this.hold(row.groupId);
     if (outcome === 'accepted') {
       lane.acceptedAt = clock.wall();
+      if (lane.throttle.isAway) lane.backAt = clock.mono();
       this.#held.delete(row.groupId);
       // It is back, so no message needs to wait for its own retry.
       for (const other of lane.throttle.isAway ? this.#rows.values() : [])

@@ -162,6 +162,10 @@ const detailOf = (incident: IncidentStatus | undefined): JsonObject => ({
 const textOf = (status: Status): string => JSON.stringify(IncidentStatusSchema.parse(status));
 const isSame = (a: Status, b: Status): boolean => a === b || textOf(a) === textOf(b);
 
+/** An alert that has outlasted a restore may name an incident that the backup lacks. Its messages must not tell of another. */
+const lastNumberIn = ({ incidentCount, alerts }: Projection): number =>
+  alerts.values().reduce((last, { incident }) => Math.max(last, Number(incident) || 0), incidentCount);
+
 /**
  * Returns the events that open, change, merge and close incidents. Call it after every change of the projection and
  * every second. It evaluates states rather than events, so that a restart misses nothing.
@@ -184,8 +188,8 @@ export const incidentChanges = (
     ]),
   );
   const failed = failedDomains(projection.nodes.values(), isBad);
-  let count = projection.incidentCount;
-  const newId = (): string => String((count += 1));
+  let count: number | undefined;
+  const newId = (): string => String((count = (count ?? lastNumberIn(projection)) + 1));
   const ofNodes = before.values().filter(({ service }) => service === undefined);
   const { parts, joined } = assign(ofNodes, troubles, failed, newId);
   const updated = ({ service, ...status }: Status): Status =>

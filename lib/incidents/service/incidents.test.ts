@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 
 import { incidentOfAlert } from '#lib/alerting/incident-of-alert.ts';
 import { plainGroup } from '#lib/consensus/plain-group.ts';
+import { AlertStatusSchema } from '#lib/events/projection.ts';
 import { apply, liveProjection } from '#lib/events/reduce.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { refusal } from '#lib/model/refusal.ts';
@@ -69,6 +70,28 @@ test('an incident opens once, however many evaluations run at the same time, and
   assert.deepEqual(emitted, ['incident.opened by null']);
   const { open, count } = service.list();
   assert.deepEqual([open.map(({ id, nodes }) => [id, nodes]), count], [[['1', ['e1']]], 1]);
+});
+
+test('a new incident doesn’t get the number that an alert has kept from before a restore', async () => {
+  const { projection, become, evaluate, service } = start();
+  const alert = {
+    id: 'r/1',
+    ruleId: 'r',
+    rule: 'Down',
+    labels: {},
+    annotations: {},
+    state: 'firing',
+    since: START,
+    firedAt: START,
+    incident: '7',
+  };
+  projection.alerts.set(
+    alert.id,
+    AlertStatusSchema.parse({ ...alert, severity: 'critical', value: null, limit: null, forMs: 0 }),
+  );
+  become({ e1: 'down', e2: 'up' });
+  await evaluate();
+  assert.equal(service.list().open[0]?.id, '8');
 });
 
 test('only open incidents can be taken over; notes can be added to every incident that there was', async () => {

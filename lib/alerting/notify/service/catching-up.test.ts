@@ -136,15 +136,23 @@ test('what ended or was silenced while the receiver was away doesn’t go out as
 
 test('a receiver that is back isn’t told that it can’t be notified', async (t) => {
   const { hook, fire, heardWithin, alerting, clock } = await open(t);
-  const labels = { alertname: 'ReceiverFailing', node: 'itself', subject: 'ops', severity: 'critical' };
+  const labels = { alertname: 'ReceiverFailing', node: 'itself', severity: 'critical' };
   hook.answer = () => 503;
   await fire('warning', ['a']);
   await heardWithin(MINUTE);
   const [startsAt, endsAt] = [clock.now, clock.now + 90_000];
-  await alerting.alerts.post([{ labels, annotations: {}, startsAt, endsAt, generatorUrl: '' }]);
+  await alerting.alerts.post(
+    ['ops', 'other'].map((subject) => ({
+      labels: { ...labels, subject },
+      annotations: {},
+      startsAt,
+      endsAt,
+      generatorUrl: '',
+    })),
+  );
   await heardWithin(MINUTE);
   hook.answer = () => 200;
-  assert.deepEqual(await heardWithin(2 * MINUTE), ['a', 'itself!']);
+  assert.deepEqual(await heardWithin(2 * MINUTE), ['a', 'itself! itself!']);
 });
 
 test('a chat gets the outages that it has missed in one message, after what still fires', async (t) => {

@@ -98,7 +98,7 @@ const withLink = (
 interface Content extends Pick<StoredMessage, 'integration'> {
   readonly isReadable: boolean;
   readonly isMissed?: boolean;
-  /** It only says that its own receiver fails, which is over as soon as a message arrives. So it goes last. */
+  /** It only says that receivers fail, among them its own. That is over as soon as a message arrives, so it goes last. */
   readonly isAboutItself?: boolean;
   readonly urgency: number;
   /** The fingerprints of the alerts that it reports as firing, and as resolved. */
@@ -111,7 +111,8 @@ const fingerprintsIn = ({ alerts }: WebhookPayload, state: WebhookPayload['statu
 
 const saysThatItFails = ({ status, alerts, receiver }: WebhookPayload): boolean =>
   status === 'firing' &&
-  alerts.every(({ labels }) => labels.alertname === 'ReceiverFailing' && labels.subject === receiver);
+  alerts.every(({ labels }) => labels.alertname === 'ReceiverFailing') &&
+  alerts.some(({ labels }) => labels.subject === receiver);
 
 const contentOf = (row: OutboxRow): Content => {
   try {

@@ -12,6 +12,7 @@ import type { Text } from '#lib/model/text.ts';
 import { formatInstant } from '#lib/model/time.ts';
 import { checkIn } from '#lib/model/titles.ts';
 
+import { downSince } from '../down-since.ts';
 import { alertSeverity } from '../notify/message-severity.ts';
 import { isOutage } from '../notify/outages.ts';
 import type { RoutedAlert } from '../notify/routed-alert.ts';
@@ -77,7 +78,7 @@ const RESTATED =
   /^(?:check\.reason|suspicion\.crashed|cause\.process-gone(?:\.refused)?|incident\.nodes\.silent)$/;
 
 const nodeWording = (alert: RoutedAlert, node: NodeStatus, cluster: ClusterStatus, facts: Facts): Wording => {
-  const { id, name, state, since, conditions = [] } = node;
+  const { id, name, state, conditions = [] } = node;
   const url = checkIn(facts.naming, cluster.id)?.url ?? null;
   const isAlone = cluster.members.length === 1;
   const impact = isAlone ? [] : [impactSentence(cluster)];
@@ -92,9 +93,7 @@ const nodeWording = (alert: RoutedAlert, node: NodeStatus, cluster: ClusterStatu
       : { title: message('notice.suspect', { node: id }), cause: [] };
   const { cause, next } = nodeCause(node, [cluster]);
   const further = cause.filter(({ code }) => state !== 'down' || !RESTATED.test(code));
-  // Silence is called a failure some seconds after it began.
-  const isQuiet = !isCrashed(node) && node.failure === undefined;
-  const sinceAt = formatInstant(isQuiet ? Math.min(since, node.lastHeardAt ?? since) : since);
+  const sinceAt = formatInstant(downSince(node));
   return wordingOf(
     {
       title: own.title,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { playJob, REFUSED } from '#lib/detection/testdata/job.ts';
+import { ERROR, FROZEN, jobWith, LOST, playJob, REFUSED } from '#lib/detection/testdata/job.ts';
 import { NO_NAMING } from '#lib/model/titles.ts';
 
 import { builtinRules } from './builtin-rules.ts';
@@ -30,3 +30,34 @@ test('a node that is down isn’t announced with the verdict from before its cra
   assert.equal(summaryWith(new Map([['web', before]])), 'h:1 is down.');
   assert.equal(summaryWith(clusters), 'h:1 is down. 1 of 3 nodes in web is down.');
 });
+
+for (const interval of [1, 10])
+  for (const [name, result] of Object.entries({ FROZEN, LOST, ERROR }))
+    void test(`${name}, checked every ${interval} s: the wait for a deploy counts from the first failure`, () => {
+      const job = playJob(jobWith(`interval: ${interval}s, pull: { path: / }`));
+      job.run(60);
+      const failedAt = job.past().lastAliveAt ?? 0;
+      const { id, state, since } = job.run(12, result);
+      assert.equal(state, 'down');
+      const enrich = enrichInEnglish({
+        projection: job.state.projection,
+        externalUrl: () => '',
+        naming: () => NO_NAMING,
+      });
+      const alert = {
+        ruleId: builtinRules.rules.find((rule) => rule.name === 'NodeDown')?.id,
+        state: 'firing',
+        labels: { alertname: 'NodeDown', node: id },
+        annotations: {},
+        activeAt: since,
+      } as unknown as Alert;
+
+      const { activeAt } = enrich(alert, null);
+      assert.ok(
+        Math.abs(activeAt - failedAt) <= 1000,
+        `it began ${activeAt - failedAt} ms after the failure`,
+      );
+      // A duration that the user gave the rule, and the user's own rules, count from the verdict.
+      assert.equal(enrich({ ...alert, state: 'pending' }, null).activeAt, since);
+      assert.equal(enrich({ ...alert, ruleId: 'own' }, null).activeAt, since);
+    });

@@ -1,3 +1,4 @@
+import { downSince } from '#lib/alerting/down-since.ts';
 import { linkTo } from '#lib/alerting/link.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
@@ -14,6 +15,7 @@ import type { Labels } from '#lib/model/series/labels.ts';
 import { runbookPath } from '#lib/model/alerts/runbooks.ts';
 import { SERVICE_ALERT } from '#lib/model/service.ts';
 import type { Text } from '#lib/model/text.ts';
+import type { Ms } from '#lib/model/time.ts';
 import { namesBy, titleIn } from '#lib/model/titles.ts';
 import type { NameOf, Naming, Titles } from '#lib/model/titles.ts';
 
@@ -173,8 +175,16 @@ export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }
     (alert.labels.cluster === undefined ? limitOf(alert)?.clusters : null) ??
     nodeClusters(projection(), alert.labels);
 
-  return (alert, before) => {
-    const isNew = alert.state === 'firing' && before?.state !== 'firing';
+  /** Messages wait out a deploy from this time on, so the seconds that a verdict takes must not be added to that wait. */
+  const activeSince = ({ ruleId, labels, activeAt }: Alert): Ms => {
+    const isOfDown = BUILTIN_IDS.has(ruleId) && labels.alertname === 'NodeDown';
+    const node = isOfDown ? projection().nodes.get(labels.node ?? '') : undefined;
+    return node?.state === 'down' ? Math.min(activeAt, downSince(node)) : activeAt;
+  };
+
+  return (evaluated, before) => {
+    const isNew = evaluated.state === 'firing' && before?.state !== 'firing';
+    const alert = isNew ? { ...evaluated, activeAt: activeSince(evaluated) } : evaluated;
     const clusters = isNew ? clustersOf(alert) : (before?.clusters ?? []);
     const placed = clusters.length === 0 || alert.state === 'pending' ? alert : { ...alert, clusters };
     // An alert that its rule no longer returns keeps its last annotations, which are complete.

@@ -11,13 +11,15 @@ interface Options {
   readonly isPlanned?: boolean;
   /** The second at which Quorate restarts. */
   readonly restartsAt?: number;
+  /** How many seconds an outage has lasted when its alert fires. */
+  readonly noticedAfter?: number;
 }
 
 /** When the alert of a built-in rule fires and resolves, in seconds, if its condition holds for a part of each period. */
 const changesOf = (
   name: string,
   { seconds, every, times }: Record<'seconds' | 'every' | 'times', number>,
-  { isPlanned = false, restartsAt }: Options = {},
+  { isPlanned = false, restartsAt, noticedAfter = 0 }: Options = {},
 ): string[] => {
   const rule = BUILTIN_RULES.get(name) ?? assert.fail(name);
   const around: GroupSurroundings = {
@@ -35,6 +37,10 @@ const changesOf = (
       },
     },
     isPlanned: () => isPlanned,
+    enrich: (alert, before) =>
+      alert.state === 'firing' && before?.state !== 'firing'
+        ? { ...alert, activeAt: alert.activeAt - 1000 * noticedAfter }
+        : alert,
   };
   let states: ReadonlyMap<string, RuleState> = new Map();
   const changes: string[] = [];
@@ -95,4 +101,9 @@ test('restarts in a maintenance, warnings, and gaps in Quorate’s own sight don
   assert.equal(changesOf('NodeDown', loop, { isPlanned: true }).length, 20);
   assert.equal(changesOf('NodeDegraded', loop).length, 20);
   assert.deepEqual(changesOf('ClusterUnknown', loop), []);
+});
+
+test('a process that keeps freezing for long enough to notify is flapping after three times', () => {
+  const changes = changesOf('NodeDown', { seconds: 12, every: 60, times: 6 }, { noticedAfter: 10 });
+  assert.deepEqual(changes.slice(0, -1), ['+0', '-12', '+60', '-72', '+120']);
 });

@@ -131,11 +131,13 @@ export const dampen = (
   const isActive = after !== null && after.state !== 'resolved';
   // `keep_firing_for` extends an outage, but must not begin again in the calm after it.
   const isOutage = isActive && !(held !== undefined && reading === 'ended');
+  // The alert of a silent node dates from before the evaluation that found it.
+  const noticedAfterMs = (known?.since ?? at) - (before?.activeAt ?? at);
   const course = advanceCourse(known ?? (held === undefined ? null : resumedCourse(held.since)), {
     at,
     isOutage,
     hasFired: before?.state === 'firing',
-    toldAfterMs,
+    toldAfterMs: toldAfterMs - noticedAfterMs,
   });
   if (isOutage || before === null || before.state === 'resolved') return { course, holding: after };
   if (course?.calmMs != null)

@@ -27,6 +27,12 @@ export const SIMULATIONS: Proofs = {
     takes: '[SEEDS] [--seed N]',
     isUnbuilt: true,
   },
+  'on-call': {
+    run: script('simulations/on-call/main.ts'),
+    does: 'who is woken in a month of a small company, against models of Gatus and Uptime Kuma',
+    takes: '[--days N] [--seed N] [--checkout FOLDER]',
+    isUnbuilt: true,
+  },
   pauses: {
     run: script('simulations/pauses.ts'),
     does: 'the failure detector on recorded pauses of real processes',

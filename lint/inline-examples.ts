@@ -41,6 +41,9 @@ const SURROUNDINGS: readonly (readonly [keys: readonly string[], file: string])[
   [['http2'], 'http_server_config: { HERE }'],
   [['group_by_incident', 'group_wait'], 'route: { HERE }'],
   [['name'], 'receivers: [{ HERE }]'],
+  [['language'], 'receivers: [{ name: a, HERE }]'],
+  [['send_resolved', 'title'], "slack_configs: [{ api_url: 'http://a.example', HERE }]"],
+  [['message_type'], 'victorops_configs: [{ api_key: a, routing_key: b, HERE }]'],
   [['api_url'], 'opsgenie_configs: [{ api_key: a, HERE }]'],
   [
     ['require_tls'],

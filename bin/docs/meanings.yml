@@ -180,7 +180,6 @@ keys:
   notify.route.group_by_incident: The alerts of an incident are one group, and `group_by` applies to the others.
   notify.route.escalate_after: The receiver gets only alerts that nobody acknowledged within this time.
   notify.receivers: Where messages go. [Receivers](../receivers.md) lists the types.
-  notify.receivers.language: The language of the texts that Quorate writes; English by default.
   notify.rotations: Receivers that take turns.
   notify.rotations.*.name: The name of the rotation.
   notify.rotations.*.receivers: Their names, in the order of their shifts.

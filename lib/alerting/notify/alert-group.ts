@@ -14,12 +14,14 @@ import {
   reportedIn,
 } from './notification-log.ts';
 import type { Delivery, NotificationLogEntry } from './notification-log.ts';
+import { isOutage } from './outages.ts';
 import { coverOf, isImplied, rankOf } from './reported.ts';
 import type { Resolution, Resolutions } from './resolutions.ts';
 import { isMutedAt } from './route.ts';
 import type { Integration, Receiver, Route } from './route.ts';
+import { clusterIdOf } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';
-import { didHarm, firstWaitMs, isSparing, readyAt, RESTART_MS, settlesAt } from './waits.ts';
+import { didHarm, firstWaitMs, isSparing, LINGER_MS, readyAt, RESTART_MS, settlesAt } from './waits.ts';
 
 /** The alerts that one integration of a receiver gets in the same messages. */
 export interface Group {
@@ -87,6 +89,8 @@ export interface AlertChecks extends ResponseChecks {
   readonly isFromBuilder?: (alert: RoutedAlert) => boolean;
   /** Whether it has ended, and may only have fired in a backup that was restored. */
   readonly isEcho?: (alert: RoutedAlert) => boolean;
+  /** Whether only `keep_firing_for` keeps it firing. */
+  readonly isKept?: (alert: RoutedAlert) => boolean;
   /** Records what becomes of resolved alerts. */
   readonly resolutions?: Resolutions;
 }
@@ -160,6 +164,20 @@ export const isLesserChange = (
   return firing.length > 0 && firing.every((alert) => known.has(alert.id) || severityRank(alert) < worst);
 };
 
+/** Whether an outage that no message has reported seems to be over. If it is, it is told once, in the past tense. */
+export const isFading = (
+  { route, memory }: Group,
+  alert: RoutedAlert,
+  { isKept }: AlertChecks,
+  at: Ms,
+): boolean =>
+  alert.endsAt === null &&
+  isSparing(route) &&
+  isOutage(alert) &&
+  at < readyAt(route, alert) + LINGER_MS &&
+  !isReportedIn(memory, alert.id) &&
+  isKept?.(alert) === true;
+
 /** Leaves out the alerts that may yet be ordinary work, unless their incident is being reported anyway, and as badly. */
 const withoutUnsettled = (
   route: Route,
@@ -182,17 +200,19 @@ const withoutUnsettled = (
 };
 
 /** The alerts of a group that the next message reports, as far as it is due. An end is only news to those who heard of the start, or should have. */
-export const audibleIn = (
-  { route, alerts, memory, untold }: Group,
-  checks: AlertChecks,
-  at: Ms,
-): readonly RoutedAlert[] => {
+export const audibleIn = (group: Group, checks: AlertChecks, at: Ms): readonly RoutedAlert[] => {
+  const { route, alerts, memory, untold } = group;
   if (isMutedAt(route, at)) return [];
   const known = new Set(latestDelivery(memory)?.firing);
   const reported = reportedIn([memory]);
+  const fading = new Set([...alerts.values()].filter((alert) => isFading(group, alert, checks, at)));
+  const awaited = new Set(Array.from(fading, clusterIdOf));
   const isWanted = (alert: RoutedAlert): boolean => {
     const { id, endsAt } = alert;
     if (endsAt !== null && reported.has(id)) return route.source !== undefined || !checks.isMuted(alert, at);
+    // The message about the end of that outage will cover its other signs.
+    if (fading.has(alert) || (endsAt !== null && isOutage(alert) && awaited.has(clusterIdOf(alert))))
+      return false;
     return (
       (endsAt === null || untold.has(id)) &&
       !isDeferred(alert, checks, at) &&

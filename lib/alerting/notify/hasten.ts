@@ -1,7 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
 import { severityOf } from '../rules/severity-label.ts';
-import { isUrgent } from './alert-group.ts';
+import { isFading, isUrgent } from './alert-group.ts';
 import type { AlertChecks, Group } from './alert-group.ts';
 import { isConditional } from './escalation.ts';
 import { isListed, isReportedIn, latestDelivery, withOmitted } from './notification-log.ts';
@@ -54,10 +54,11 @@ const dueAtOf = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms):
 export const hasten = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms): void =>
   dueBy(group, Math.max(at, dueAtOf(group, alert, checks, at)));
 
-/** After a flush, for the alerts that it left out because they may yet be ordinary work. */
+/** After a flush, for the alerts that it left out because they may yet be ordinary work, or over. */
 export const hastenUnsettled = (group: Group, checks: AlertChecks, at: Ms): void => {
   for (const alert of group.alerts.values())
     if (alert.endsAt === null && settlesAt(group.route, alert) > at) hasten(group, alert, checks, at);
+    else if (isFading(group, alert, checks, at)) dueBy(group, at + GATHER_MS);
 };
 
 /** What an alert is a part of: its incident, the state of its cluster, or its rule. */

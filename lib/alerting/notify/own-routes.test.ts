@@ -250,3 +250,31 @@ transcripts('alertmanager.yml')(
     1h   end
 `,
 );
+
+inForm(
+  'the restart of a server without replicas has the wait of a deploy',
+  FORM,
+  `
+    0s   QuorumLost cluster=wiki severity=critical builtin alone incident=1
+    9s   QuorumLost cluster=wiki resolved
+    10m  QuorumLost cluster=wiki severity=critical builtin alone incident=2
+      10m18s ops [2]: QuorumLost
+    1h   end
+`,
+);
+
+inForm(
+  'failed writes that work again before their message are told once, as over, unless they fail again',
+  FORM,
+  `
+    10s  WritesFailing cluster=kv severity=critical builtin incident=1
+    12s  WritesFailing cluster=kv kept
+    27s  WritesFailing cluster=kv resolved
+      30s ops [1]: resolved WritesFailing
+    10m  WritesFailing cluster=db severity=critical builtin incident=2
+    10m2s WritesFailing cluster=db kept
+    10m13s WritesFailing cluster=db holds
+      10m15s ops [2]: WritesFailing
+    1h   end
+`,
+);

@@ -21,6 +21,8 @@ export interface RoutedAlert {
   readonly clusters?: readonly string[] | undefined;
   /** It comes from a built-in rule. */
   readonly isBuiltin?: true;
+  /** Its cluster is a single server, whose every restart loses its quorum. */
+  readonly isAlone?: true;
   /** The ids of the receivers that it names; absent: the routes decide. */
   readonly addressees?: readonly string[];
 }

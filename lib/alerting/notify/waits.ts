@@ -1,3 +1,4 @@
+import { DEPLOY_MS } from '#lib/model/clusters/deploy.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { severityOf } from '../rules/severity-label.ts';
@@ -7,12 +8,12 @@ import type { RoutedAlert } from './routed-alert.ts';
 
 /** Alerts fire within a second, for pages and the timeline. This decides how long one must last before a person is interrupted. */
 
-/** A deploy may take 15 s, and its end is noticed within two more. */
-const DEPLOY_MS: Ms = 18_000;
 /** Time for a member to restart and catch up. */
 export const RESTART_MS: Ms = 60_000;
 /** Clients may retry through a shorter outage. */
 const NOTABLE_OUTAGE_MS: Ms = 10_000;
+/** Longer than `WritesFailing` keeps firing after writes work again. */
+export const LINGER_MS: Ms = 20_000;
 /** The default of the form, and the time in which the alerts of one fault begin or end. */
 export const GATHER_MS: Ms = 5000;
 
@@ -27,11 +28,13 @@ export const firstWaitMs = ({ groupWaitMs, escalateAfterMs = 0 }: Route): Ms =>
 /** From when an alert can't be ordinary work any more; 0: it never is. Before, it causes no message. */
 export const settlesAt = (
   route: Route,
-  { labels, isBuiltin, startsAt, activeAt = startsAt }: RoutedAlert,
+  { labels, isBuiltin, isAlone, startsAt, activeAt = startsAt }: RoutedAlert,
 ): Ms => {
   if (isBuiltin !== true || !isSparing(route)) return 0;
   if (severityOf(labels) !== 'critical') return activeAt + RESTART_MS;
-  return labels.alertname === 'NodeDown' ? activeAt + DEPLOY_MS : 0;
+  const isRestart =
+    labels.alertname === 'NodeDown' || (isAlone === true && labels.alertname === 'QuorumLost');
+  return isRestart ? activeAt + DEPLOY_MS : 0;
 };
 
 /** When the wait of an alert is over. */

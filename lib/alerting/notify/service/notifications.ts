@@ -321,7 +321,7 @@ export class Notifications {
       (alert) => {
         this.#alerts.set(alert.id, alert);
         this.#inhibitions.update(alert);
-        this.#dispatcher.update(routedAlertOf(alert, this.#routing), now);
+        this.#dispatcher.update(this.#dispatched(alert), now);
       },
     );
     const { groups, outbox: rows } = this.#flushNow(now);
@@ -438,6 +438,11 @@ export class Notifications {
     return this.#outbox.isHeld(groupId) || this.#awaitsEvaluation(groupId);
   }
 
+  #dispatched(alert: Alert): RoutedAlert {
+    const isAlone = this.#options.projection().clusters.get(alert.labels.cluster ?? '')?.members.length === 1;
+    return { ...routedAlertOf(alert, this.#routing), ...(isAlone && { isAlone }) };
+  }
+
   #isMuted(routed: RoutedAlert, at: Ms): boolean {
     const alert = this.#alerts.get(routed.id) ?? routed;
     return (
@@ -467,7 +472,7 @@ export class Notifications {
     return createTreeDispatchers(
       this.#routing,
       this.#memories.values(),
-      () => [...this.#alerts.values()].map((alert) => routedAlertOf(alert, this.#routing)),
+      () => [...this.#alerts.values()].map((alert) => this.#dispatched(alert)),
       this.#options.clock.wall(),
       before,
       {
@@ -478,6 +483,7 @@ export class Notifications {
         isFromBuilder: (alert) =>
           isFromBuilder(this.#options.ruleOf?.(this.#alerts.get(alert.id) ?? alert) ?? null),
         isEcho: (alert) => this.#afterRestore?.isEcho(alert) === true,
+        isKept: ({ id }) => this.#options.current(id)?.keptSince != null,
         resolutions: this.#resolutions,
         acknowledgedUntil: this.#options.acknowledgedUntil,
         isOnCall: (receiver, at) => this.#isOnCall(receiver, at),
@@ -552,7 +558,7 @@ export class Notifications {
     const joined = this.#joins.among(this.#alerts.values(), this.#dispatcher.entriesByIncident());
     for (const alert of joined) {
       this.#alerts.set(alert.id, alert);
-      this.#dispatcher.update(routedAlertOf(alert, this.#routing), at);
+      this.#dispatcher.update(this.#dispatched(alert), at);
     }
     return joined.length === 0 ? {} : { alerts: { put: joined, remove: [] } };
   }

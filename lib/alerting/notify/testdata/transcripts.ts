@@ -18,6 +18,7 @@ import type { Silence } from '../../silences/silence.ts';
  * happens then:
  *   10s  DiskFull node=a severity=page   an alert fires
  *   15s  NoLeader cluster=kv builtin     one of a built-in rule does; `incident=1` and `for=15s` are no labels
+ *   18s  NoLeader cluster=kv kept        only `keep_firing_for` keeps it firing, until it `holds` again
  *   20s  DiskFull node=a resolved        the alert of this name and node resolves
  *   30s  ops fails                       the receiver accepts no messages until `ops works`
  *   35s  silence 1h node="a"             alerts that the matcher selects are silenced for an hour
@@ -45,6 +46,7 @@ const play = (source: Source, config: string, lines: readonly string[]): string[
   const byId = new Map(receivers.map((receiver) => [receiver.id, receiver]));
   const stored = new Map<string, NotificationLogEntry>();
   const alerts = new Map<string, RoutedAlert>();
+  const kept = new Set<string>();
   const failing = new Set<string>();
   const acknowledged = new Map<string, Ms>();
   const silences: Silence[] = [];
@@ -54,6 +56,7 @@ const play = (source: Source, config: string, lines: readonly string[]): string[
       isMuted: ({ labels }, now) => silencer.silencedBy(labels, now).length > 0,
       acknowledgedUntil: (id) => acknowledged.get(id) ?? 0,
       isOnCall: createRoster(rotations),
+      isKept: ({ id }) => kept.has(id),
     });
   let dispatcher = start(0);
   let isRunning = true;
@@ -102,6 +105,8 @@ const play = (source: Source, config: string, lines: readonly string[]): string[
       const pairs = words.filter((word) => word.includes('=')).map((word) => word.split('='));
       const { incident, for: held = '0s', ...labels } = Object.fromEntries(pairs);
       const id = `${name} ${labels.node ?? labels.cluster}`;
+      if (words.includes('kept')) return void kept.add(id);
+      if (words.includes('holds')) return void kept.delete(id);
       const known = alerts.get(id);
       const alert: RoutedAlert = words.includes('resolved')
         ? { ...(known ?? assert.fail(`${id} does not fire`)), endsAt: at, changedAt: at }
@@ -112,6 +117,7 @@ const play = (source: Source, config: string, lines: readonly string[]): string[
             startsAt: at,
             activeAt: at - msOf(held),
             incident,
+            ...(words.includes('alone') && { isAlone: true }),
             ...(words.includes('builtin') && { isBuiltin: true }),
             endsAt: null,
             changedAt: at,

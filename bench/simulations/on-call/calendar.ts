@@ -156,6 +156,8 @@ export const drawCalendar = (days: number, seed: number): Episode[] => {
 /** Calm time before the first episode, in which Quorate learns how its targets respond. */
 const WARM_UP_MS: Ms = 2 * MINUTE;
 const CALM_MS: Ms = 10_000;
+/** Cutting puts no three deploys of a service within this time, or it would turn the deploys of a week into a crash loop. */
+const THREE_DEPLOYS_MS: Ms = 11 * MINUTE;
 
 /**
  * Cuts the calm time between episodes down to 10 to 20 s. Their lengths, order and overlaps stay, and so does the distance
@@ -166,10 +168,14 @@ export const withoutCalm = (calendar: readonly Episode[]): Episode[] => {
   let [cutMs, busyUntil] = [0, -Infinity];
   for (const episode of calendar) {
     const start = startOf(episode);
+    const lastButOne = played
+      .filter(({ kind, subjects }) => kind === 'deploy' && subjects[0] === episode.subjects[0])
+      .at(-2);
     // The remainder keeps each episode's random place between two checks.
     const earliest = Math.max(
       WARM_UP_MS,
       busyUntil + CALM_MS,
+      episode.kind === 'deploy' && lastButOne !== undefined ? endOf(lastButOne) + THREE_DEPLOYS_MS : 0,
       ...played.map((other) => endOf(other) + (distanceOf(episode, other) ?? -Infinity)),
     );
     const spareMs = start - cutMs - earliest;

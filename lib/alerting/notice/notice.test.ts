@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { loadLanguage } from '#lib/messages/for-notifications.ts';
+
 import { createFleet } from './testdata/fleet.ts';
+
+await loadLanguage('zh');
 
 const APART = { shop: { address: 'a.example:80' }, api: { address: 'b.example:80' } };
 const titles = (topics: readonly { title: string }[]): string[] => topics.map(({ title }) => title);

@@ -1,5 +1,5 @@
 import type { Projection, Summary } from '#lib/events/projection.ts';
-import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import { forNotifications } from '#lib/messages/for-notifications.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { withoutLabel } from '#lib/messages/message.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -59,7 +59,7 @@ export interface Facts extends Known {
 
 /** People search and filter messages, so durations have ordinary spaces. */
 export const say = (text: Text, { lang, naming, at }: Facts): string =>
-  FOR_NOTIFICATIONS[lang](text, namesBy(naming.titles), new Date(at)).replaceAll('\u00a0', ' ');
+  forNotifications(lang)(text, namesBy(naming.titles), new Date(at)).replaceAll('\u00a0', ' ');
 
 /** Chinese has no space between sentences. */
 export const sentences = (texts: readonly string[], lang: Lang): string =>

@@ -1,4 +1,4 @@
-import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import { forNotifications } from '#lib/messages/for-notifications.ts';
 import { message as phrase } from '#lib/messages/message.ts';
 import { shorten } from '#lib/model/strings/shorten.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -156,7 +156,7 @@ const NOTHING: Topic = { title: '', details: [], severity: 'info', isOver: true,
 export const textsOf = (notice: Notice, message: WebhookPayload, hasOwnTitle = false): Texts => {
   const { lang, topics, more, isImported } = notice;
   const { acknowledgeURL, commonAnnotations } = message;
-  const say: Say = (text) => FOR_NOTIFICATIONS[lang](text);
+  const say: Say = (text) => forNotifications(lang)(text);
   const aside = (text: Text): string => sentences(['', say(text)], lang);
   const [lead = NOTHING, ...others] = topics;
   const repeats = commonAnnotations.may_repeat === undefined ? '' : aside(phrase('notice.may-repeat'));

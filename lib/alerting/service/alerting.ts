@@ -5,6 +5,7 @@ import { builtinGroups, builtinRules } from '#lib/alerting/rules/builtin-rules.t
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import type { Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
+import { loadLanguage } from '#lib/messages/for-notifications.ts';
 import type { SelectSeries } from '#lib/metrics/service/samples.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
@@ -358,7 +359,14 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
     externalUrl: externalUrl(),
     externalLabels: config.externalLabels,
   });
-  const route = (): void => notifications.configure(currentRouting());
+  const loadLanguages = (): Promise<unknown> =>
+    Promise.all(Array.from(receivers.routing().receivers.values(), ({ lang }) => loadLanguage(lang))).catch(
+      notApplied,
+    );
+  const route = (): void => {
+    void loadLanguages();
+    notifications.configure(currentRouting());
+  };
 
   /** What is shown of alerts. */
   const shown = {

@@ -7,7 +7,7 @@ import { receiverTypeOf } from '#lib/alerting/receivers/registry.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
 import { emptyProjection } from '#lib/events/projection.ts';
 import type { Summary } from '#lib/events/projection.ts';
-import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import { forNotifications } from '#lib/messages/for-notifications.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Text } from '#lib/model/text.ts';
 import { namesBy, NO_NAMING } from '#lib/model/titles.ts';
@@ -54,7 +54,7 @@ const withSummary = (
   today: Date,
 ): WebhookPayload => {
   if (summary === undefined || message.status !== 'firing') return message;
-  const render = (text: Text): string => FOR_NOTIFICATIONS.en(text, nameOf, today);
+  const render = (text: Text): string => forNotifications('en')(text, nameOf, today);
   const title = render(summary.title);
   const affected = summary.subjects
     .flatMap(({ kind, name }) => (kind === 'cluster' || kind === 'service' ? nameOf(kind, name) : []))

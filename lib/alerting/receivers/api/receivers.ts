@@ -7,6 +7,7 @@ import type { ReceiverTested, ReceiverView } from '#lib/alerting/service/service
 import { iso, visibleOrNull } from '#lib/http/dto.ts';
 import { actor } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
+import { loadLanguage } from '#lib/messages/for-notifications.ts';
 import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ownOrigin } from '#lib/runtime/flags.ts';
@@ -97,7 +98,8 @@ export const deleteReceiver = async (id: string, expected: number | null): Promi
 };
 
 /** The message that a receiver would get, without its secrets. */
-export const previewReceiver = (draft: ReceiverDraftDto): ReceiverPreviewDto => {
+export const previewReceiver = async (draft: ReceiverDraftDto): Promise<ReceiverPreviewDto> => {
+  await loadLanguage(draft.language);
   const { externalUrl, listen } = live().config();
   return previewOf(
     { name: draft.name, lang: draft.language },

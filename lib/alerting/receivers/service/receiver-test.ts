@@ -8,7 +8,7 @@ import type { WebhookPayload } from '#lib/alerting/notify/payload.ts';
 import type { Integration, Receiver } from '#lib/alerting/notify/route.ts';
 import type { NotificationSender } from '#lib/alerting/notify/service/notification-sender.ts';
 import type { AlertContent, ReceiverTested } from '#lib/alerting/service/services.ts';
-import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import { forNotifications, loadLanguage } from '#lib/messages/for-notifications.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message as text } from '#lib/messages/message.ts';
 import type { Clock } from '#lib/model/time.ts';
@@ -20,7 +20,7 @@ const NEVER_STOPS = new AbortController().signal;
 
 const testAlert = (lang: Lang): AlertContent => ({
   labels: { alertname: 'QuorateTest', severity: 'info' },
-  annotations: { summary: FOR_NOTIFICATIONS[lang](text('notice.test')) },
+  annotations: { summary: forNotifications(lang)(text('notice.test')) },
 });
 
 /** A message with one alert that fires now. */
@@ -69,6 +69,7 @@ export const testIntegration = async (
   alert?: AlertContent,
 ): Promise<ReceiverTested> => {
   const { clock, log, sender, externalUrl } = around;
+  await loadLanguage(receiver.lang);
   const key = `test-${randomUUID()}`;
   const test = testMessage(receiver, key, clock.wall(), externalUrl, alert);
   const began = clock.mono();

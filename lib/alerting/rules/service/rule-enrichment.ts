@@ -1,4 +1,4 @@
-import { FOR_NOTIFICATIONS } from '#lib/messages/for-notifications.ts';
+import { forNotifications } from '#lib/messages/for-notifications.ts';
 
 import type { Enrich } from '../alerting.ts';
 import { createEnrich } from '../enrich.ts';
@@ -6,4 +6,4 @@ import type { EnrichOptions } from '../enrich.ts';
 
 /** Enriches alerts in English, the language of the built-in rules. */
 export const enrichInEnglish = (options: Omit<EnrichOptions, 'render'>): Enrich =>
-  createEnrich({ ...options, render: FOR_NOTIFICATIONS.en });
+  createEnrich({ ...options, render: forNotifications('en') });

@@ -10,6 +10,7 @@ import type { Alert } from '#lib/alerting/rules/rule.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { HistoryReads } from '#lib/events/service/history.ts';
+import { loadLanguage } from '#lib/messages/for-notifications.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import type { EventDraft } from '#lib/model/event.ts';
@@ -39,7 +40,7 @@ export interface AcknowledgementsService {
    */
   linked(token: string): Promise<readonly string[]>;
   /** What a message would say of these alerts now. */
-  noticeOn(alertIds: readonly string[], lang: Lang): Notice;
+  noticeOn(alertIds: readonly string[], lang: Lang): Promise<Notice>;
 }
 
 export interface AcknowledgementsOptions {
@@ -97,7 +98,8 @@ export const createAcknowledgements = (options: AcknowledgementsOptions): Acknow
         return { change: { events: [event(draft, actor)] }, result: undefined };
       });
     },
-    noticeOn: (ids, lang) => {
+    noticeOn: async (ids, lang) => {
+      await loadLanguage(lang);
       const routing = options.routing();
       const alerts = ids
         .flatMap((id) => options.alertOf(id) ?? [])

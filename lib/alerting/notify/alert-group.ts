@@ -15,7 +15,7 @@ import {
 } from './notification-log.ts';
 import type { Delivery, NotificationLogEntry } from './notification-log.ts';
 import { isOutage } from './outages.ts';
-import { coverOf, isImplied, rankOf } from './reported.ts';
+import { coverOf, isImplied, isOfCluster, rankOf } from './reported.ts';
 import type { Resolution, Resolutions } from './resolutions.ts';
 import { isMutedAt } from './route.ts';
 import type { Integration, Receiver, Route } from './route.ts';
@@ -39,6 +39,8 @@ export interface Group {
   readonly moved: Set<string>;
   /** The ids of the alerts that ended before any message had them, and that the next one reports all the same. */
   readonly untold: Set<string>;
+  /** By cluster whose outage has just ended: until when its members may take to come back, unreported. */
+  readonly recovering: Map<string | undefined, Ms>;
   /** The list that contains only this group, shared by the alerts that are in no other. */
   readonly alone: readonly Group[];
 }
@@ -58,6 +60,7 @@ export const groupOf = (
     alerts: new Map(),
     moved: new Set<string>(),
     untold: new Set<string>(),
+    recovering: new Map<string | undefined, Ms>(),
     alone,
   };
   alone.push(group);
@@ -99,7 +102,10 @@ const isDeferred = (alert: RoutedAlert, { isMaintained, isOutOfHours }: AlertChe
   isMaintained?.(alert, at) === true || isOutOfHours?.(alert, at) === true;
 
 /** Whether an alert is critical, and from a rule whose timing Alertmanager's semantics needn't decide. */
-export const isUrgent = (alert: RoutedAlert, { isFromBuilder }: AlertChecks): boolean =>
+export const isUrgent = (
+  alert: RoutedAlert,
+  { isFromBuilder }: Pick<AlertChecks, 'isFromBuilder'>,
+): boolean =>
   severityOf(alert.labels) === 'critical' && (alert.isBuiltin === true || isFromBuilder?.(alert) === true);
 
 /**
@@ -116,9 +122,12 @@ export const isDue = (
     Math.max(firstWaitMs(route), route.groupIntervalMs, isSparing(route) ? RESTART_MS : 0) ||
   (isOffDuty && isOnCall(route.receiver, now) !== false);
 
+const isForPeople = ({ integration }: Group): boolean =>
+  receiverTypeOf(integration?.kind ?? 'webhook').isForPrograms !== true;
+
 /** Whether the last message has told a person of an alert that it didn't have. A program may act on each alert. */
 export const needsNoMessage = (group: Group, alert: RoutedAlert): boolean =>
-  isImplied(group, alert) && receiverTypeOf(group.integration?.kind ?? 'webhook').isForPrograms !== true;
+  isImplied(group, alert) && isForPeople(group);
 
 /**
  * The alerts of the message that is due for a group; null: none. As in Alertmanager's notification log, nothing is
@@ -178,6 +187,25 @@ export const isFading = (
   !isReportedIn(memory, alert.id) &&
   isKept?.(alert) === true;
 
+/**
+ * Leaves out the new warnings about a cluster that is in an outage, or just out of one. They would keep its page open
+ * when writes are back, and their end would be told as a second one.
+ */
+const withoutAftermath = (
+  group: Group,
+  alerts: readonly RoutedAlert[],
+  known: ReadonlySet<string>,
+  at: Ms,
+): readonly RoutedAlert[] => {
+  if (!isSparing(group.route) || !isForPeople(group)) return alerts;
+  const down = new Set(alerts.filter((alert) => isOutage(alert) && isUrgent(alert, {})).map(clusterIdOf));
+  return alerts.filter((alert) => {
+    const cluster = clusterIdOf(alert);
+    const isLesser = isOfCluster(alert) && !known.has(alert.id) && severityOf(alert.labels) !== 'critical';
+    return !isLesser || !(down.has(cluster) || at < (group.recovering.get(cluster) ?? 0));
+  });
+};
+
 /** Leaves out the alerts that may yet be ordinary work, unless their incident is being reported anyway, and as badly. */
 const withoutUnsettled = (
   route: Route,
@@ -220,7 +248,8 @@ export const audibleIn = (group: Group, checks: AlertChecks, at: Ms): readonly R
       !checks.isMuted(alert, at)
     );
   };
-  return withoutUnsettled(route, [...alerts.values()].filter(isWanted), reported, at);
+  const settled = withoutUnsettled(route, [...alerts.values()].filter(isWanted), reported, at);
+  return withoutAftermath(group, settled, reported, at);
 };
 
 /** What the log records of a message. Resolved alerts leave the group with it, also those that it doesn't contain. */

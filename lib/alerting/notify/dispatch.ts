@@ -21,7 +21,7 @@ import { doubt, doubtNewIn, doubtInOthers } from './doubt.ts';
 import { createFlapping } from './flapping.ts';
 import { createFormerGroups } from './former-groups.ts';
 import { createGroupIds } from './group-ids.ts';
-import { hasten, hastenEnd, hastenUnsettled, hastenUnsilenced } from './hasten.ts';
+import { hasten, hastenAftermath, hastenEnd, hastenUnsettled, hastenUnsilenced } from './hasten.ts';
 import { incidentMessageOf } from './incident-message.ts';
 import type { IncidentMessage } from './incident-message.ts';
 import {
@@ -286,6 +286,7 @@ export const createDispatcher = (
       ],
     };
     hastenUnsettled(group, checks, now);
+    hastenAftermath(group, audible, now);
     const isQuiet = group.memory.inFlight.length === 0;
     const heard = reportedIn([group.memory]);
     const isNeeded = (id: string): boolean => heard.has(id) || isBeingTold(group.memory, id);

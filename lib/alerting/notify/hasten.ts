@@ -5,11 +5,12 @@ import { isFading, isUrgent } from './alert-group.ts';
 import type { AlertChecks, Group } from './alert-group.ts';
 import { isConditional } from './escalation.ts';
 import { isListed, isReportedIn, latestDelivery, withOmitted } from './notification-log.ts';
+import { isOutage } from './outages.ts';
 import { isImplied, isKnownKind, isNewIn, isStraggler, isWorsening, rankOf } from './reported.ts';
 import type { Route } from './route.ts';
 import { clusterIdOf } from './routed-alert.ts';
 import type { RoutedAlert } from './routed-alert.ts';
-import { GATHER_MS, isSparing, readyAt, settlesAt } from './waits.ts';
+import { GATHER_MS, isSparing, readyAt, RESTART_MS, settlesAt } from './waits.ts';
 
 /** Makes a group due before its next `group_interval`. */
 
@@ -59,6 +60,16 @@ export const hastenUnsettled = (group: Group, checks: AlertChecks, at: Ms): void
   for (const alert of group.alerts.values())
     if (alert.endsAt === null && settlesAt(group.route, alert) > at) hasten(group, alert, checks, at);
     else if (isFading(group, alert, checks, at)) dueBy(group, at + GATHER_MS);
+};
+
+/** After a flush that has told of the end of outages, for the warnings that outlast the time that members need to come back. */
+export const hastenAftermath = (group: Group, told: readonly RoutedAlert[], at: Ms): void => {
+  const { recovering } = group;
+  for (const alert of isSparing(group.route) ? told : [])
+    if (alert.endsAt !== null && isOutage(alert)) recovering.set(clusterIdOf(alert), at + RESTART_MS);
+  for (const [cluster, until] of recovering)
+    if (until > at) dueBy(group, until);
+    else recovering.delete(cluster);
 };
 
 /** What an alert is a part of: its incident, the state of its cluster, or its rule. */

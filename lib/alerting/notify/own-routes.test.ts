@@ -72,19 +72,20 @@ inForm(
 );
 
 inForm(
-  'a lost quorum is one message with its members, and its later signs and warnings are none',
+  'a lost quorum is one message and one end, and only a member that stays away is told afterwards',
   FORM,
   `
     0s   NodeDown node=kv-1 cluster=kv severity=warning builtin incident=1
     0s   NodeDown node=kv-2 cluster=kv severity=warning builtin incident=1
     0s   QuorumLost cluster=kv severity=critical builtin incident=1
-      5s ops [1]: kv-1 kv-2 QuorumLost
+      5s ops [1]: QuorumLost
     16s  NoLeader cluster=kv severity=critical builtin incident=1 for=15s
     16s  QuorumAtRisk cluster=kv severity=warning builtin incident=1 for=15s
     21m  NodeDown node=kv-1 resolved
     21m  QuorumLost cluster=kv resolved
     21m2s NoLeader cluster=kv resolved
-      21m7s ops [1]: kv-2 QuorumAtRisk, resolved kv-1 QuorumLost
+      21m7s ops [1]: resolved QuorumLost
+      22m7s ops [1]: kv-2 QuorumAtRisk
     30m  NodeDown node=kv-2 resolved
     30m  QuorumAtRisk cluster=kv resolved
       30m5s ops [1]: resolved kv-2 QuorumAtRisk
@@ -275,6 +276,20 @@ inForm(
     10m2s WritesFailing cluster=db kept
     10m13s WritesFailing cluster=db holds
       10m15s ops [2]: WritesFailing
+    1h   end
+`,
+);
+
+inForm(
+  'a member that comes back soon after the quorum causes no further message',
+  FORM,
+  `
+    0s   NodeDown node=kv-2 cluster=kv severity=warning builtin incident=1
+    0s   QuorumLost cluster=kv severity=critical builtin incident=1
+      5s ops [1]: QuorumLost
+    45s  QuorumLost cluster=kv resolved
+      50s ops [1]: resolved QuorumLost
+    90s  NodeDown node=kv-2 resolved
     1h   end
 `,
 );

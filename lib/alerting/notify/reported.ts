@@ -30,7 +30,8 @@ const kindOf = (alert: RoutedAlert): string => JSON.stringify([alert.labels.aler
 const subjectOf = ({ labels, isBuiltin }: RoutedAlert): string =>
   JSON.stringify(isBuiltin === true ? [labels.node, labels.node ?? labels.cluster] : labels.alertname);
 
-const isOfCluster = (alert: RoutedAlert): boolean =>
+/** Whether a built-in alert is about the state of a cluster or of its members. */
+export const isOfCluster = (alert: RoutedAlert): boolean =>
   alert.isBuiltin === true && clusterIdOf(alert) !== undefined && isOfState(alert.labels.alertname);
 
 /** What a message reported as firing. */

@@ -416,6 +416,7 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       if (!isStandby && downMs < 0) await silences.setBack(-downMs);
       files.restore();
       const alerts = isStandby ? [] : await notifications.restore(reader, isFromBackup);
+      await loadLanguages();
       route();
       external.restore(alerts.filter(isExternal));
       await manager.restore(

@@ -1,5 +1,5 @@
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
-import { isSignOfOutage } from '#lib/alerting/notify/outages.ts';
+import { isOutage, isSignOfOutage } from '#lib/alerting/notify/outages.ts';
 import { BUILTIN_IDS } from '#lib/alerting/rules/builtin-rules.ts';
 import { isOfState } from '#lib/alerting/told-by-verdict.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
@@ -16,8 +16,13 @@ const isOfCluster = ({ ruleId, rule, state }: AlertStatus): boolean =>
 
 const mayFollow = (alert: AlertStatus): boolean =>
   isOfCluster(alert) &&
-  alert.labels.node === undefined &&
   (alert.severity !== 'critical' || isSignOfOutage({ labels: alert.labels, isBuiltin: true }));
+
+/** One more dead member is news to somebody who has only taken care of a warning. */
+const follows = (alert: AlertStatus, lead: AlertStatus): boolean =>
+  lead.severity === 'critical'
+    ? alert.labels.node === undefined || isOutage({ labels: lead.labels, isBuiltin: true })
+    : alert.severity !== 'critical' && alert.labels.node === undefined;
 
 const clusterOf = ({ labels }: AlertStatus, projection: Projection): string | undefined =>
   labels.cluster ?? nodeClusters(projection, labels)[0];
@@ -26,8 +31,8 @@ const clusterOf = ({ labels }: AlertStatus, projection: Projection): string | un
 const leadsAmong = (alerts: readonly AlertStatus[], projection: Projection) => {
   const byCluster = Map.groupBy(alerts.filter(isOfCluster), (alert) => clusterOf(alert, projection));
   return (alert: AlertStatus): AlertStatus[] =>
-    (mayFollow(alert) ? (byCluster.get(alert.labels.cluster) ?? []) : []).filter(
-      (lead) => lead.severity === 'critical' || alert.severity !== 'critical',
+    (mayFollow(alert) ? (byCluster.get(clusterOf(alert, projection)) ?? []) : []).filter((lead) =>
+      follows(alert, lead),
     );
 };
 

@@ -172,9 +172,10 @@ test('a lost zone', async ({ page }) => {
     [1440, 900],
   ] as const) {
     await page.setViewportSize({ width, height });
-    const lane = page.getByTestId('bands').locator('[data-lane]').filter({ hasText: 'NodeDown' });
-    await expect(lane).toHaveText(/^NodeDown × \d+Zone us-east-1b$/);
-    await expect(lane).toBeInViewport({ ratio: 0.99 });
+    // The nodes of jobs are critical, and the members of clusters are warnings.
+    const lanes = page.getByTestId('bands').locator('[data-lane]').filter({ hasText: 'NodeDown' });
+    await expect(lanes).toHaveText(Array(2).fill(/^NodeDown × \d+Zone us-east-1b$/));
+    for (const lane of await lanes.all()) await expect(lane).toBeInViewport({ ratio: 0.99 });
   }
   await openPage(page, `${product.url}/topology`);
   await page.getByRole('button', { name: 'Zone us-east-1c' }).click();

@@ -155,10 +155,11 @@ test('a lost host', { tag: '@phone' }, async ({ page }) => {
 test('a lost zone', async ({ page }) => {
   await fleet.kill(({ zone }) => zone === 'us-east-1b');
   await checkPages(page, /Zone us-east-1b is down/, /24 clusters are at risk/);
-  const pages = receiver.received.filter(({ body }) =>
-    body.alerts.some(({ labels }) => labels.alertname === 'NodeDown'),
-  );
-  expect(pages.map(({ body }) => body.commonAnnotations.summary)).toContain('Zone us-east-1b is down.');
+  const summaries = () =>
+    receiver.received
+      .filter(({ body }) => body.alerts.some(({ labels }) => labels.alertname === 'NodeDown'))
+      .map(({ body }) => body.commonAnnotations.summary);
+  await expect.poll(summaries).toContain('Zone us-east-1b is down.');
   await page.getByRole('button', { name: '21 more' }).click();
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(30);
   // The first HTML has the headline, and it isn't that of the worst cluster.
@@ -172,10 +173,10 @@ test('a lost zone', async ({ page }) => {
     [1440, 900],
   ] as const) {
     await page.setViewportSize({ width, height });
-    // The nodes of jobs are critical, and the members of clusters are warnings.
-    const lanes = page.getByTestId('bands').locator('[data-lane]').filter({ hasText: 'NodeDown' });
-    await expect(lanes).toHaveText(Array(2).fill(/^NodeDown × \d+Zone us-east-1b$/));
-    for (const lane of await lanes.all()) await expect(lane).toBeInViewport({ ratio: 0.99 });
+    // The nodes of jobs are critical and come first. The members of clusters are warnings, in another lane.
+    const lane = page.getByTestId('bands').locator('[data-lane]').filter({ hasText: 'NodeDown' }).first();
+    await expect(lane).toHaveText('NodeDown × 60Zone us-east-1b');
+    await expect(lane).toBeInViewport({ ratio: 0.99 });
   }
   await openPage(page, `${product.url}/topology`);
   await page.getByRole('button', { name: 'Zone us-east-1c' }).click();

@@ -1,5 +1,6 @@
 import type { Kind } from '#lib/consensus/findings/kind.ts';
 import { KINDS } from '#lib/consensus/findings/registry.ts';
+import { asStep } from '#lib/consensus/findings/step.ts';
 import { withoutLabel } from '#lib/messages/message.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { LEVEL_OF_EFFECT } from '#lib/model/clusters/finding.ts';
@@ -8,6 +9,9 @@ import { withRunbook } from './lists.ts';
 import { code, page, table } from './markdown.ts';
 
 const PLACEHOLDERS = {
+  cluster: { name: '', system: '' },
+  subjects: [],
+  nodeOf: () => undefined,
   name: '_cluster_',
   system: '',
   nodes: '_members_',
@@ -25,7 +29,7 @@ const alertsCell = ({ alerts = [] }: Kind): string =>
 const stepCell = ({ next }: Kind): string => {
   if (next === undefined) return '';
   return typeof next === 'function'
-    ? renderText(withoutLabel(next(PLACEHOLDERS)), 'en')
+    ? renderText(withoutLabel(asStep(next(PLACEHOLDERS)).text), 'en')
     : `None. ${next.none}`;
 };
 
@@ -37,12 +41,13 @@ export const findingsPage = (): string =>
       `## ${effect}`,
       `If this effect decides the verdict, the level of the cluster is ${code(level)}.`,
       table(
-        ['Kind', 'Meaning', 'Alerts', 'Next step', 'Can be planned'],
+        ['Kind', 'Meaning', 'Basis', 'Alerts', 'Next step', 'Can be planned'],
         Object.entries(KINDS)
           .filter(([, kind]) => kind.effect === effect)
           .map(([name, kind]) => [
             code(name),
             kind.meaning,
+            kind.basis ?? 'stated',
             alertsCell(kind),
             stepCell(kind),
             kind.canBePlanned === undefined ? '' : 'yes',

@@ -82,6 +82,7 @@ export type DiagnosisStatus = Frozen<z.infer<typeof DiagnosisStatusSchema>>;
 export const FindingSchema = z.object({
   kind: z.string(),
   effect: z.string(),
+  basis: z.string().optional(),
   subjects: z.array(z.string()),
   moreSubjects: z.number().optional(),
   since: z.number(),

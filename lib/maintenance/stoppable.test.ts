@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { KINDS } from '#lib/consensus/findings/registry.ts';
-import { nextStepFor } from '#lib/consensus/findings/stored.ts';
+import { nextStepFor, stepOf } from '#lib/consensus/findings/stored.ts';
 import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster-summary.ts';
 import { nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
 import { renderText } from '#lib/messages/render.ts';
@@ -104,16 +104,18 @@ test('members whose processes have ended are restarted, even without a quorum', 
 });
 
 test('no kind of finding advises a stop that wasn’t allowed', () => {
-  for (const [kind, { effect, withoutStop }] of Object.entries(KINDS)) {
+  for (const [kind, { effect }] of Object.entries(KINDS)) {
+    const state = { meaning: 'state.unusual', remedy: 'next.restart', remedyStops: true } as const;
+    const finding = { kind, effect, subjects: ['n1', 'n2'], state };
+    const cluster = { name: 'kv', system: 'etcd' };
+    const does = stepOf(finding, cluster, () => undefined)?.does;
     const stops = (stoppable: string[], moreSubjects = 0) => {
-      const state = { meaning: 'state.unusual', remedy: 'next.restart', remedyStops: true } as const;
-      const finding = { kind, effect, subjects: ['n1', 'n2'], moreSubjects, state };
-      const step = nextStepFor(finding, { name: 'kv', system: 'etcd', stoppable });
+      const step = nextStepFor({ ...finding, moreSubjects }, { ...cluster, stoppable });
       return step !== null && STOPS.test(renderText(step, 'en').replace('stop writes', ''));
     };
     assert.deepEqual(
       [stops(['n1']), stops(['n1', 'n2'], 1), stops(['n1', 'n2'])],
-      [false, false, withoutStop !== undefined],
+      [false, false, does === 'stop' || does === 'erase'],
       kind,
     );
   }

@@ -1,7 +1,8 @@
-import { kindOf } from '#lib/consensus/findings/registry.ts';
 import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
+import { stepOf } from '#lib/consensus/findings/stored.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
+import type { ShownFinding } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -12,14 +13,18 @@ import { withDependencies } from './dependencies.ts';
 /** The sets of members that a next step may want to stop: those that may be frozen, and the subjects of some findings. */
 const candidatesIn = (state: MonitorState, group: Group): (readonly NodeId[])[] => {
   const { nodes } = state.projection();
-  const { members = [], findings = [] } = group.status() ?? {};
+  const status = group.status();
+  if (status === null) return [];
+  const { members, findings = [] } = status;
+  const stops = (finding: ShownFinding): boolean =>
+    ['stop', 'erase'].includes(stepOf(finding, status, (id) => nodes.get(id))?.does ?? '');
   return [
     ...['down', 'suspect'].map((silent) =>
       members.flatMap(({ node }) =>
         nodes.get(node)?.state === silent && !isCrashed(nodes.get(node)) ? node : [],
       ),
     ),
-    ...findings.filter((each) => kindOf(each)?.withoutStop !== undefined).map(({ subjects }) => subjects),
+    ...findings.filter(stops).map(({ subjects }) => subjects),
   ].filter((set) => set.length > 0);
 };
 

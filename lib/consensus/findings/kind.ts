@@ -1,7 +1,7 @@
 import { message } from '#lib/messages/message.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import type { SilentDomain } from '#lib/model/clusters/failure-domain.ts';
-import type { Effect, MemberPod, ShownFinding, StateMessages } from '#lib/model/clusters/finding.ts';
+import type { Basis, Effect, MemberPod, ShownFinding, StateMessages } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { NamedLimit } from '#lib/model/risks/limit.ts';
@@ -14,6 +14,7 @@ import type { FindingAlert } from './alerts.ts';
 import type { Facts } from './facts.ts';
 import type { Writers } from './one-writer.ts';
 import type { NodeLookup } from './safe-step.ts';
+import type { Step } from './step.ts';
 
 /** What a check has found, as far as the facts don't have it in that form. */
 export interface Evidence {
@@ -26,6 +27,8 @@ export interface Evidence {
   readonly state?: StateMessages;
   readonly limit?: NamedLimit;
   readonly pods?: readonly MemberPod[];
+  /** Absent: that of its kind. */
+  readonly basis?: Basis;
   /** Wall clock. Absent: when it was first found. */
   readonly since?: Ms;
   /** In this case, it explains the verdict better than the causes that usually come before it. */
@@ -43,6 +46,9 @@ export interface NamedEvidence extends Evidence {
 
 /** What the next step of a stored finding can name. */
 export interface StepParams {
+  readonly cluster: Writers;
+  readonly subjects: readonly NodeId[];
+  readonly nodeOf: NodeLookup;
   readonly name: string;
   readonly system: string;
   readonly nodes: string;
@@ -65,6 +71,8 @@ interface Declared {
   /** For the reference page. */
   readonly meaning: string;
   readonly effect: Effect;
+  /** Absent: `stated`. */
+  readonly basis?: Basis;
   /** The check. Null and false: the cluster doesn't have this finding. */
   readonly find: (facts: Facts) => readonly Evidence[] | Evidence | boolean | null;
   /** The rules that report it. Those that are only named are about single nodes or systems, and read other series. */
@@ -73,12 +81,11 @@ interface Declared {
   readonly topic?: Topic;
   /** For each sentence of `why`, what an incident says in its place once it is over. */
   readonly past?: Readonly<Partial<Record<MessageCode, MessageCode>>>;
-  /** It names a disk, the network or any other cause only if `find` has seen a fact about that. Otherwise, use `unexplained`. */
-  readonly next?: ((params: StepParams) => Text) | Exemption;
-  /** Required if `next` stops, restarts or erases its subjects: the step for while the cluster may need them. */
-  readonly withoutStop?: (params: StepParams) => Text;
-  /** Replaces `next` where that could leave a cluster with two writers. Required if `next` brings members back: `asReplicas`. */
-  readonly nextAmong?: (cluster: Writers, subjects: readonly NodeId[], nodeOf: NodeLookup) => Text | null;
+  /**
+   * It names a disk, the network or any other cause only if `find` has seen a fact about that. Otherwise, use `unexplained`.
+   * A bare sentence only looks. Any other says what it does, so that `safeStep` can try it.
+   */
+  readonly next?: ((params: StepParams) => Step | Text) | Exemption;
   /**
    * Whether a maintenance can explain it. True: it does so for the members that are in maintenance. Absent: it is
    * reported whatever is planned.

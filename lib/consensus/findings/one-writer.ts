@@ -113,7 +113,15 @@ const gtidStep = (cluster: Writers, leaders: readonly MemberStatus[], nodeOf: No
 };
 
 /** Which of several primaries has which writes, and how to end that; null: they aren't primaries with replicas. */
-export const splitStep = (cluster: Writers, nodes: readonly NodeId[], nodeOf: NodeLookup): Text | null => {
+export const splitStep = ({
+  cluster,
+  subjects: nodes,
+  nodeOf,
+}: {
+  readonly cluster: Writers;
+  readonly subjects: readonly NodeId[];
+  readonly nodeOf: NodeLookup;
+}): Text | null => {
   const { members = [], quorum } = cluster;
   const rule = quorum == null ? null : QUORUM[quorum.rule];
   if (rule === null || !(rule.isSelfDeclared || rule.hasSentinels || rule.hasAgents)) return null;
@@ -129,9 +137,3 @@ export const splitStep = (cluster: Writers, nodes: readonly NodeId[], nodeOf: No
     })
   );
 };
-
-/** Replaces a step that brings back members, or without any, all that are down. */
-export const asReplicas = (cluster: Writers, nodes: readonly NodeId[], nodeOf: NodeLookup): Text | null =>
-  isUnmanaged(cluster)
-    ? rejoinStep(cluster, nodes.length > 0 ? nodes : (cluster.members ?? []).map(({ node }) => node), nodeOf)
-    : null;

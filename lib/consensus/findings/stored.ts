@@ -1,4 +1,3 @@
-import type { ClusterStatus } from '#lib/events/projection.ts';
 import { findingsIn } from '#lib/model/clusters/finding.ts';
 import type { Judged, ShownFinding } from '#lib/model/clusters/finding.ts';
 import type { Text } from '#lib/model/text.ts';
@@ -6,7 +5,9 @@ import type { Text } from '#lib/model/text.ts';
 import type { Writers } from './one-writer.ts';
 import { kindOf } from './registry.ts';
 import { safeStep } from './safe-step.ts';
-import type { NodeLookup } from './safe-step.ts';
+import type { NodeLookup, Tried } from './safe-step.ts';
+import { asStep } from './step.ts';
+import type { Step } from './step.ts';
 
 /** The findings of a verdict that tell why it is so, the best one first. */
 export const causesIn = (verdict: Judged): ShownFinding[] =>
@@ -54,44 +55,41 @@ export const namesCause = (finding: Pick<ShownFinding, 'kind' | 'reason'>): bool
   return kind?.role === 'impact' && kind.namesCause?.(finding) === true;
 };
 
-/** What to do about a finding; null: nothing, or a maintenance explains it. */
+/** What to do about a finding, before it is tried; null: nothing, or a maintenance explains it. */
+export const stepOf = (finding: ShownFinding, cluster: Writers, nodeOf: NodeLookup): Step | null => {
+  const { subjects, moreSubjects = 0, reason = '', dependency = '', command = '', state, limit } = finding;
+  const { next } = kindOf(finding) ?? {};
+  if (typeof next !== 'function' || finding.isPlanned === true) return null;
+  const names = subjects.map((id) => nodeOf(id)?.name ?? id);
+  const step = asStep(
+    next({
+      cluster,
+      subjects,
+      nodeOf,
+      name: cluster.name,
+      system: cluster.system,
+      nodes: [...names, ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', '),
+      count: subjects.length + moreSubjects,
+      reason,
+      dependency,
+      command,
+      state,
+      limit,
+      pods: podsOf(finding),
+    }),
+  );
+  // The subjects that weren't stored can't be tried.
+  return moreSubjects > 0 && 'otherwise' in step ? asStep(step.otherwise) : step;
+};
+
+/** The step of a finding, or the one that takes its place. An impact without subjects is about all members. */
 export const nextStepFor = (
   finding: ShownFinding,
-  cluster: Writers & Pick<ClusterStatus, 'stoppable'>,
+  cluster: Tried,
   nodeOf: NodeLookup = () => undefined,
 ): Text | null => {
-  const { name, system } = cluster;
-  const {
-    subjects,
-    moreSubjects = 0,
-    reason = '',
-    dependency = '',
-    command = '',
-    state,
-    limit,
-    isPlanned,
-  } = finding;
-  const { next, nextAmong, withoutStop } = kindOf(finding) ?? {};
-  if (typeof next !== 'function' || isPlanned === true) return null;
-  const better = nextAmong?.(cluster, subjects, nodeOf) ?? null;
-  if (better !== null) return better;
-  const names = subjects.map((id) => nodeOf(id)?.name ?? id);
-  const nodes = [...names, ...(moreSubjects > 0 ? [`+${moreSubjects}`] : [])].join(', ');
-  const params = {
-    name,
-    system,
-    nodes,
-    count: subjects.length + moreSubjects,
-    reason,
-    dependency,
-    command,
-    state,
-    limit,
-    pods: podsOf(finding),
-  };
-  if (withoutStop === undefined) return next(params);
-  const otherwise = withoutStop(params);
-  // The subjects that weren't stored can't be checked.
-  if (moreSubjects > 0) return otherwise;
-  return safeStep({ text: next(params), stops: subjects, otherwise }, [cluster], nodeOf);
+  const step = stepOf(finding, cluster, nodeOf);
+  const isOfAll = finding.subjects.length === 0 && kindOf(finding)?.role === 'impact';
+  const nodes = isOfAll ? (cluster.members ?? []).map(({ node }) => node) : finding.subjects;
+  return step && safeStep(step, nodes, [cluster], nodeOf);
 };

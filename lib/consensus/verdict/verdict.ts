@@ -38,6 +38,7 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
   return {
     kind,
     effect: effectOfKind(finding),
+    basis: finding.basis ?? KINDS[kind].basis ?? 'stated',
     subjects: subjects.slice(0, MAX_SUBJECTS),
     ...(subjects.length > MAX_SUBJECTS ? { moreSubjects: subjects.length - MAX_SUBJECTS } : {}),
     since: Math.round(sinceOf(finding, facts)),

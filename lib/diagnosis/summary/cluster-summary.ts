@@ -37,7 +37,9 @@ export const currentDiagnosis = (cluster: ClusterStatus, nodeOf: NodeLookup): Di
   if (restarted.length > 0) return { ...diagnosis, next: restartStep(next, restarted, [cluster]) };
   const leaders = cluster.members.flatMap(({ node, role }) => (role === 'leader' ? node : []));
   const split =
-    OF_RIVALS.includes(next.code) && leaders.length > 1 ? splitStep(cluster, leaders, nodeOf) : null;
+    OF_RIVALS.includes(next.code) && leaders.length > 1
+      ? splitStep({ cluster, subjects: leaders, nodeOf })
+      : null;
   const named = diagnosis.nodes
     .flatMap((id) => nodeOf(id) ?? [])
     .filter(({ name }) => namesIn(next).includes(name));

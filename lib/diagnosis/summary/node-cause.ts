@@ -1,7 +1,6 @@
 import { findingIn } from '#lib/consensus/findings/lookup.ts';
-import { asReplicas, mayBeReplaced, rejoinStep } from '#lib/consensus/findings/one-writer.ts';
 import { isCrashed, safeStep } from '#lib/consensus/findings/safe-step.ts';
-import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
+import { risky, starting } from '#lib/consensus/findings/step.ts';
 import { nextStepFor, toldOf } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
@@ -29,41 +28,30 @@ const dependencyStep = (cluster: ClusterStatus): Text | null => {
   return lost === undefined ? null : nextStepFor(lost, cluster);
 };
 
-const RESTARTS = ['next.restart', 'next.restart.host'];
-
-/** A step after which silent nodes return, as by repairing their host, or another one if they would do so as a second primary. */
 export const returnStep = (
   text: Text,
   nodes: readonly NodeStatus[],
   clusters: readonly ClusterStatus[],
-): Text => {
-  const ids = nodes.map(({ id }) => id);
-  const nodeOf: NodeLookup = (id) => nodes.find((node) => node.id === id);
-  const [rejoin = text] =
-    ids.length === 0 ? [] : clusters.flatMap((each) => asReplicas(each, ids, nodeOf) ?? []);
-  return rejoin;
-};
+): Text =>
+  safeStep(
+    starting(text),
+    nodes.map(({ id }) => id),
+    clusters,
+    (id) => nodes.find((node) => node.id === id),
+  );
 
-/** A step that restarts silent nodes, or another one while their clusters may need them, or have replaced them. */
 export const restartStep = (
   text: Text,
   nodes: readonly NodeStatus[],
   clusters: readonly ClusterStatus[],
 ): Text => {
   const params = { nodes: nodes.map(({ name }) => name).join(', '), count: nodes.length };
-  const stops = nodes.map(({ id }) => id);
-  const nodeOf: NodeLookup = (id) => nodes.find((node) => node.id === id);
-  const [rejoin] = clusters.flatMap((cluster) => rejoinStep(cluster, stops, nodeOf) ?? []);
-  const isOfPrimary =
-    RESTARTS.includes(text.code) && clusters.some((cluster) => mayBeReplaced(cluster, stops));
+  const step = risky('restart', text, message('next.not-responding', params));
   return safeStep(
-    {
-      text: rejoin ?? (isOfPrimary ? message('next.restart-primary', params) : text),
-      stops,
-      otherwise: returnStep(message('next.not-responding', params), nodes, clusters),
-    },
+    step,
+    nodes.map(({ id }) => id),
     clusters,
-    nodeOf,
+    (id) => nodes.find((node) => node.id === id),
   );
 };
 

@@ -23,6 +23,12 @@ export const LEVEL_OF_EFFECT = {
 } as const satisfies Record<string, Level>;
 export type Effect = keyof typeof LEVEL_OF_EFFECT;
 
+/**
+ * How a finding is known: a member or the platform has `stated` it, a request has `measured` it, or it is `inferred` from
+ * symptoms. Of one that is `coincident`, nothing shows that it has to do with the cluster's trouble.
+ */
+export type Basis = 'stated' | 'measured' | 'inferred' | 'coincident';
+
 /** For verdicts that were stored without findings. */
 const EFFECT_OF_LEVEL: Readonly<Record<Level, Effect>> = {
   lost: 'stops-writes',
@@ -36,6 +42,8 @@ const EFFECT_OF_LEVEL: Readonly<Record<Level, Effect>> = {
 export interface StoredFinding {
   readonly kind: string;
   readonly effect: string;
+  /** Absent in older logs. */
+  readonly basis?: string | undefined;
   /** The first few members that it is about. */
   readonly subjects: readonly NodeId[];
   /** How many more there are. Absent: none. */

@@ -6,7 +6,7 @@ import { CHECK_NEEDS_LOGIN, CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alert
 import { reported } from '../facts.ts';
 import { about, cause } from '../kind.ts';
 import { membersIn, pausedNodes } from '../nodes.ts';
-import { asReplicas } from '../one-writer.ts';
+import { starting } from '../step.ts';
 
 const turnsAway = ({ withheld, failure, closes }: NodeLiveness): boolean =>
   withheld && (failure?.kind === 'answer' || closes === true);
@@ -18,6 +18,7 @@ export const ABSENCES = {
   'turned-away': cause({
     meaning: 'A member that its peers hear responds to Quorate with an error, or closes its connections.',
     effect: 'weakens',
+    basis: 'measured',
     find: reported(({ nodes, liveness }) => about(nodes.filter(({ node }) => turnsAway(liveness(node))))),
     why: failingReason('unreadable'),
     past: { 'why.failing': 'past.checks-failed' },
@@ -28,6 +29,7 @@ export const ABSENCES = {
   withheld: cause({
     meaning: 'Quorate can’t reach a member that other members or observers still hear.',
     effect: 'weakens',
+    basis: 'measured',
     find: reported(({ cluster }) =>
       about(cluster.brokenLinks.filter(({ by }) => by === 'monitor').map(({ from }) => from)),
     ),
@@ -54,26 +56,26 @@ export const ABSENCES = {
   down: cause({
     meaning: 'A member is down.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => about(membersIn(facts, 'down')),
     why: downReason,
     past: { 'why.down': 'past.down', 'why.down-zone': 'past.down', 'why.failing': 'past.checks-failed' },
     isSymptom: true,
     canBePlanned: true,
     alerts: ['NodeDown'],
-    next: ({ nodes }) => message('next.bring-back', { nodes }),
-    nextAmong: asReplicas,
+    next: ({ nodes }) => starting(message('next.bring-back', { nodes })),
   }),
   suspect: cause({
     meaning: 'A member has been silent for longer than usual.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => about(membersIn(facts, 'suspect')),
     why: failingReason('suspect'),
     past: { 'why.suspect': 'past.silent', 'why.failing': 'past.checks-failed' },
     isSymptom: true,
     canBePlanned: true,
     alerts: ['NodeSuspect'],
-    next: ({ nodes }) => message('next.suspect', { nodes }),
-    nextAmong: asReplicas,
+    next: ({ nodes }) => starting(message('next.suspect', { nodes })),
   }),
   missed: cause({
     meaning: 'Its peers have just lost a member, and it hasn’t responded to Quorate since.',
@@ -89,6 +91,7 @@ export const ABSENCES = {
   condition: cause({
     meaning: 'A member is slow, fails checks or restarts often.',
     effect: 'weakens',
+    basis: 'measured',
     find: ({ nodes }) => about(nodes.filter(({ condition }) => condition !== undefined)),
     why: conditionReason,
     isSymptom: true,
@@ -99,6 +102,7 @@ export const ABSENCES = {
   recovering: cause({
     meaning: 'A member responds again, but hasn’t proved stable or hasn’t rejoined yet.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => facts.view?.hasQuorum === true && about(membersIn(facts, 'recovering')),
     why: (_facts, { nodes }) => message('why.recovering', { nodes }),
     past: { 'why.recovering': 'past.recovering' },
@@ -110,6 +114,7 @@ export const ABSENCES = {
   'needs-login': cause({
     meaning: 'MySQL delays a TCP check that has no login, or refuses its login, so the check is paused.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => about(pausedNodes(facts)),
     why: failingReason('unheard'),
     past: { 'why.check-paused': 'past.checks-failed' },
@@ -120,6 +125,7 @@ export const ABSENCES = {
   unheard: cause({
     meaning: 'A member has never been heard from.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => {
       const subjects = [...new Set(membersIn(facts, 'unknown')).difference(new Set(pausedNodes(facts)))];
       const isOnlyListed = subjects.every((node) => facts.liveness(node).isOnlyListed === true);

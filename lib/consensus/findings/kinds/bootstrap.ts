@@ -5,8 +5,9 @@ import type { Ms } from '#lib/model/time.ts';
 import { QUORUM_LOST } from '../alerts.ts';
 import { lastedMs, reported } from '../facts.ts';
 import type { ReportedFacts } from '../facts.ts';
-import { about, directCause, naming } from '../kind.ts';
+import { about, directCause, findOut, naming } from '../kind.ts';
 import { ruleOf } from '../votes.ts';
+import { risky } from '../step.ts';
 
 /** Members that have met again agree on a group within this time, if they can. */
 const FORMING_MS: Ms = 5000;
@@ -44,6 +45,7 @@ const newestOf = ({ view, nodes, known }: ReportedFacts): NodeId | undefined => 
 export const BOOTSTRAPS = {
   'needs-bootstrap': directCause({
     meaning: 'All members of a Galera cluster or a MySQL group have stopped, so none has a group to join.',
+    basis: 'inferred',
     // Members that are only silent may have their group behind a firewall.
     find: reported((facts) => {
       const { nodes, liveness } = facts;
@@ -52,15 +54,21 @@ export const BOOTSTRAPS = {
     tell: () => message('why.no-group'),
     past: { 'why.no-group': 'past.no-group' },
     alerts: ['NodeDown'],
-    next: ({ system }) => message('next.bootstrap', { system }),
+    next: (params) => risky('promote', message('next.bootstrap', { system: params.system }), findOut(params)),
   }),
   'group-dissolved': directCause({
     meaning:
       'The members of a Galera cluster or a MySQL group that still run have left it or lost the majority for good. The subject has the newest data.',
+    basis: 'inferred',
     find: reported((facts) => isDissolved(facts) && { subjects: [newestOf(facts) ?? []].flat() }),
     tell: () => message('why.dissolved'),
     past: { 'why.dissolved': 'past.dissolved' },
     alerts: [QUORUM_LOST],
-    next: ({ system, ...subjects }) => message('next.bootstrap-running', { system, ...naming(subjects) }),
+    next: (params) =>
+      risky(
+        'promote',
+        message('next.bootstrap-running', { system: params.system, ...naming(params) }),
+        findOut(params),
+      ),
   }),
 };

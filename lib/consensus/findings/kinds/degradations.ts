@@ -25,6 +25,7 @@ export const DEGRADATIONS = {
     meaning:
       'Three write checks in a row were slow. Without that check: members report slow disks or requests.',
     effect: 'slows',
+    basis: 'measured',
     find: reported(({ clients, view, liveness, before }) => {
       const written = clients?.write?.recent.filter(({ outcome }) => outcome === 'ok').slice(-SLOW_IN_A_ROW);
       const slowMs = clients?.write?.limits.slowMs ?? Infinity;
@@ -81,6 +82,7 @@ export const DEGRADATIONS = {
   'place-silent': impact({
     meaning: 'The nodes of a host, rack or zone have fallen silent together. The finding has the `place`.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => areSomeAway(facts) && silentPlace(facts),
     say: placeWording,
     why: elsewhereReason,
@@ -91,6 +93,7 @@ export const DEGRADATIONS = {
   'nodes-away': impact({
     meaning: 'Some nodes of a group without votes aren’t up.',
     effect: 'weakens',
+    basis: 'measured',
     find: areSomeAway,
     say: countsWording,
     canBePlanned: true,
@@ -100,6 +103,7 @@ export const DEGRADATIONS = {
   'nodes-degraded': impact({
     meaning: 'All nodes of a group without votes are up, but some are slow, fail checks or restart often.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) =>
       areAll(facts, 'up', 'recovering') &&
       countsNodes(facts) &&

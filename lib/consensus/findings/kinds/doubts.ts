@@ -27,6 +27,7 @@ export const DOUBTS = {
   'data-unread': doubt({
     meaning: 'The only endpoint that reports on the data keeps failing.',
     effect: 'hides',
+    basis: 'measured',
     find: ({ dataError = null }) => dataError !== null && { error: dataError },
     say: ({ name, error }, effect) =>
       effect === 'hides' ? worded(message('verdict.data-unread', { name, error }), 'headline.unknown') : null,

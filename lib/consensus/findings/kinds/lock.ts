@@ -7,6 +7,7 @@ import type { ReportedFacts } from '../facts.ts';
 import { about, cause } from '../kind.ts';
 import type { Evidence } from '../kind.ts';
 import { ruleOf } from '../votes.ts';
+import { risky } from '../step.ts';
 
 /** The member that holds the lock, but whose database isn't the primary. */
 const holderOf = (facts: ReportedFacts): NodeId | undefined =>
@@ -38,6 +39,7 @@ export const LOCK_FAULTS = {
     meaning:
       'The agent of a former primary is down, and its database takes connections without telling its role.',
     effect: 'weakens',
+    basis: 'measured',
     find: reported((facts) => {
       const { view, nodes, clients, known } = facts;
       if (!ruleOf(facts).hasAgents || view.leader.state !== 'one') return null;
@@ -52,12 +54,13 @@ export const LOCK_FAULTS = {
     why: (_facts, { nodes }) => message('why.unfenced', { nodes }),
     past: { 'why.unfenced': 'past.unfenced' },
     alerts: ['NodeDown'],
-    next: ({ nodes }) => message('next.fence', { nodes }),
-    withoutStop: ({ nodes }) => message('next.check-role', { nodes }),
+    next: ({ nodes }) =>
+      risky('stop', message('next.fence', { nodes }), message('next.check-role', { nodes })),
   }),
   unpromotable: cause({
     meaning: 'Nobody holds the lock, and all replicas are too far behind to take it.',
     effect: 'weakens',
+    basis: 'inferred',
     find: reported((facts) => {
       if (!isLockFree(facts)) return null;
       const ready = [...facts.view.outlook.statedBy.values()].filter(({ standby }) => standby === 'ready');

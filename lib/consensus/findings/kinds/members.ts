@@ -11,6 +11,7 @@ import type { Facts } from '../facts.ts';
 import { about, cause, unexplained } from '../kind.ts';
 import { idleMembers, membersWith } from '../nodes.ts';
 import { ruleOf } from '../votes.ts';
+import { risky } from '../step.ts';
 
 const MAX_LINKS = 4;
 /** A split vote or two are normal. */
@@ -53,6 +54,7 @@ export const MEMBER_FAULTS = {
   'no-connections': cause({
     meaning: 'New connections to a member fail.',
     effect: 'weakens',
+    basis: 'measured',
     find: ({ clients }) => {
       const closed = [...(clients?.failing ?? [])].filter(([, { outcome }]) => outcome === 'unreachable');
       const [first] = closed;
@@ -75,8 +77,8 @@ export const MEMBER_FAULTS = {
     past: { 'why.diverged': 'past.diverged' },
     outlastsRestart: true,
     alerts: [MEMBER_DIVERGED],
-    next: ({ nodes }) => message('next.diverged', { nodes }),
-    withoutStop: ({ nodes, count }) => message('next.diverged-needed', { nodes, count }),
+    next: ({ nodes, count }) =>
+      risky('erase', message('next.diverged', { nodes }), message('next.diverged-needed', { nodes, count })),
   }),
   'data-disputed': cause({
     meaning: 'Members have applied the same log, but have different data, and no majority agrees.',
@@ -100,6 +102,7 @@ export const MEMBER_FAULTS = {
   'elections-fail': cause({
     meaning: 'Enough voters are up and begin new terms, but there has been no leader for some seconds.',
     effect: 'weakens',
+    basis: 'inferred',
     find: reported((facts) => {
       const { view, cluster, before } = facts;
       if (!view.leaderless || !ruleOf(facts).needsMajority || lastedMs(facts, 'no-leader') < ELECTING_MS)

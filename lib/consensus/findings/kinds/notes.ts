@@ -32,6 +32,7 @@ export const NOTES = {
   'login-refused': cause({
     meaning: 'Members don’t accept Quorate’s password or token. It may have expired.',
     effect: 'none',
+    basis: 'measured',
     find: ({ refusedLogins = new Map<string, string>(), liveness }) => {
       const refusing = [...refusedLogins]
         .filter(([node]) => liveness(node).isMaintained !== true)
@@ -57,6 +58,7 @@ export const NOTES = {
   'write-check-broken': cause({
     meaning: 'The write check is denied, or has never reached its address.',
     effect: 'none',
+    basis: 'measured',
     find: reported(writesShow('broken')),
     why: (_facts, { error }) => message('why.write-check-broken', { error }),
     alerts: [
@@ -73,6 +75,7 @@ export const NOTES = {
   'partly-unread': cause({
     meaning: 'Members are up, but some of Quorate’s requests to them keep failing, or aren’t sent.',
     effect: 'none',
+    basis: 'measured',
     find: ({ gaps = [] }) => about([...new Set(gaps.map(({ node }) => node))].sort()),
     why: gapReason,
     alerts: [

@@ -12,10 +12,11 @@ import type { ReportedFacts } from '../facts.ts';
 import { leaderlessGroups, servesWithoutVotes } from '../groups.ts';
 import { about, impact, unexplained } from '../kind.ts';
 import { areAll, areMostReplicasDown, countsNodes, dataNodes, downReplicas, idleMembers } from '../nodes.ts';
-import { asReplicas, splitStep } from '../one-writer.ts';
+import { splitStep } from '../one-writer.ts';
 import { hasVotes, lacksVotes, ruleOf } from '../votes.ts';
 import { troubledHolder } from './lock.ts';
 import { refusing } from './refusals.ts';
+import { starting } from '../step.ts';
 
 /** How long after writes began to queue the cluster counts as stalled. */
 const STALLED_MS: Ms = 4000;
@@ -45,12 +46,12 @@ export const OUTAGES = {
         description: 'Their data is diverging. Keep clients away from all parts but one.',
       },
     ],
-    next: ({ name }) => message('next.split-brain', { cluster: name }),
-    nextAmong: splitStep,
+    next: (params) => splitStep(params) ?? message('next.split-brain', { cluster: params.name }),
   }),
   'all-down': impact({
     meaning: 'All nodes are down.',
     effect: 'stops-writes',
+    basis: 'measured',
     find: (facts) => {
       const { view, cluster, nodes } = facts;
       if (view?.hasQuorum === true)
@@ -61,8 +62,7 @@ export const OUTAGES = {
     say: ({ nodes }, { name }) =>
       worded(message('verdict.nodes-none', { name, size: nodes.length === 1 ? 'one' : 'many' })),
     alerts: ['NodeDown', WRITES_FAILING],
-    next: ({ name }) => message('next.members', { name }),
-    nextAmong: asReplicas,
+    next: ({ name }) => starting(message('next.members', { name })),
   }),
   'no-primary': impact({
     meaning: 'The database is stopped or silent on the member that holds the leader lock.',
@@ -75,13 +75,13 @@ export const OUTAGES = {
   'quorum-lost': impact({
     meaning: 'Too few voters are up and connected.',
     effect: 'stops-writes',
+    basis: 'inferred',
     find: reported(
       (facts) => lacksVotes(facts) && !servesWithoutVotes(facts) && !hasSeveralComponents(facts),
     ),
     say: reported(quorumLostWording),
     alerts: [QUORUM_LOST, NO_LEADER],
-    next: ({ name }) => message('next.members', { name }),
-    nextAmong: asReplicas,
+    next: ({ name }) => starting(message('next.members', { name })),
   }),
   'no-leader': impact({
     meaning: 'There has been no leader for two election timeouts, although enough voters are up.',
@@ -124,14 +124,16 @@ export const OUTAGES = {
   'most-replicas-down': impact({
     meaning: 'Most members are down, and there is no leader.',
     effect: 'stops-writes',
+    basis: 'measured',
     find: reported((facts) => areMostReplicasDown(facts) && about(downReplicas(facts))),
     say: replicasDownWording,
     alerts: [WRITES_FAILING, NO_LEADER],
-    next: ({ nodes }) => message('next.bring-back', { nodes }),
+    next: ({ nodes }) => starting(message('next.bring-back', { nodes })),
   }),
   'all-data-nodes-down': impact({
     meaning: 'The members that manage the cluster are up, but none of the nodes that hold its data.',
     effect: 'stops-writes',
+    basis: 'measured',
     find: reported((facts) => dataNodes(facts).up === 0 && dataNodes(facts).down > 0),
     say: (_facts, { name }) => worded(message('verdict.no-data-nodes', { name }), 'headline.no-writes'),
     alerts: [WRITES_FAILING],
@@ -145,6 +147,7 @@ export const OUTAGES = {
   'write-fails': impact({
     meaning: 'The write check fails.',
     effect: 'stops-writes',
+    basis: 'measured',
     find: reported(writesShow('all-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.write-fails', { name, error }), 'headline.no-writes', 'why.write-fails'),
@@ -171,6 +174,7 @@ export const OUTAGES = {
   'requests-fail': impact({
     meaning: 'The requests of a new client fail at the members that take writes.',
     effect: 'stops-writes',
+    basis: 'measured',
     find: reported(requestsShow('all-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.requests-fail', { name, error }), 'headline.no-writes', 'why.requests-fail'),

@@ -10,6 +10,7 @@ import { about, findOut, impact, naming, unexplained } from '../kind.ts';
 import { expiredWriters } from '../stated.ts';
 import { AT_ONCE } from './outages.ts';
 import { refusing } from './refusals.ts';
+import { risky } from '../step.ts';
 
 /** Impacts that stop some writes. */
 export const PARTIAL_OUTAGES = {
@@ -29,6 +30,7 @@ export const PARTIAL_OUTAGES = {
   'some-writes-fail': impact({
     meaning: 'The write check fails for a part of the data, or again and again.',
     effect: 'stops-some-writes',
+    basis: 'measured',
     find: reported(writesShow('some-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.some-writes-fail', { name, error }), 'headline.partly'),
@@ -39,6 +41,7 @@ export const PARTIAL_OUTAGES = {
   'clients-reject-certificate': impact({
     meaning: 'The certificate of a member that clients write to has expired.',
     effect: 'stops-some-writes',
+    basis: 'measured',
     find: (facts) => about(expiredWriters(facts)),
     say: (_facts, { name, nodes }) =>
       worded(message('verdict.clients-reject', { name, nodes }), 'headline.partly', 'why.clients-reject'),
@@ -49,6 +52,7 @@ export const PARTIAL_OUTAGES = {
   'some-requests-fail': impact({
     meaning: 'The requests of a new client fail at some members, and clients need each of them.',
     effect: 'stops-some-writes',
+    basis: 'measured',
     find: reported(requestsShow('some-fail')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.some-requests-fail', { name, error }), 'headline.partly'),
@@ -60,6 +64,7 @@ export const PARTIAL_OUTAGES = {
   'members-fail-requests': impact({
     meaning: 'Some members take connections but fail the requests, while others serve them.',
     effect: 'stops-some-writes',
+    basis: 'measured',
     find: reported(failingMembers),
     say: (_facts, { name, nodes, error }) =>
       worded(message('verdict.members-fail-requests', { name, nodes, error }), 'headline.partly'),
@@ -67,8 +72,7 @@ export const PARTIAL_OUTAGES = {
     needsNewCause: () => true,
     alerts: [WRITES_FAILING],
     outageAfterMs: AT_ONCE,
-    next: ({ nodes, count }) => message('next.avoid-members', { nodes, count }),
+    next: (params) => risky('stop', message('next.avoid-members', naming(params)), findOut(params)),
     topic: 'requests',
-    withoutStop: findOut,
   }),
 };

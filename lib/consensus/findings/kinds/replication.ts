@@ -12,6 +12,7 @@ import { areSomeAway, lacksOnlyMaintained, membersIn } from '../nodes.ts';
 import { splitStep } from '../one-writer.ts';
 import { ruleOf } from '../votes.ts';
 import { isLockFree } from './lock.ts';
+import { risky } from '../step.ts';
 
 /** Without a leader, there is nobody to catch up with. */
 const laggingMembers = ({ view, uncounted }: ReportedFacts): NodeId[] =>
@@ -27,6 +28,7 @@ export const REPLICATION_FAULTS = {
   'not-streaming': cause({
     meaning: 'A replica runs and is behind, but no member streams the log to it.',
     effect: 'weakens',
+    basis: 'inferred',
     find: reported((facts) => {
       const { view, uncounted, known } = facts;
       const stated = [...view.outlook.statedBy.values()];
@@ -47,8 +49,8 @@ export const REPLICATION_FAULTS = {
     past: { 'why.not-streaming': 'past.not-streaming' },
     canBePlanned: true,
     alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.reinit', { nodes }),
-    withoutStop: ({ nodes }) => message('next.replication-log', { nodes }),
+    next: ({ nodes }) =>
+      risky('erase', message('next.reinit', { nodes }), message('next.replication-log', { nodes })),
   }),
   stalled: cause({
     meaning: 'Writes are queued, but the commit index doesn’t advance.',
@@ -130,6 +132,7 @@ export const REPLICATION_FAULTS = {
   unread: cause({
     meaning: 'A member isn’t down, but its status can’t be read.',
     effect: 'weakens',
+    basis: 'measured',
     find: (facts) => {
       const { view, nodes, liveness } = facts;
       const members: readonly { node: string; readError: string | null }[] = view?.cluster.members ?? nodes;
@@ -163,8 +166,7 @@ export const REPLICATION_FAULTS = {
           'Several members of {{ $labels.cluster }} have claimed leadership for {for}. Open the cluster to see whose claim is valid.',
       },
     ],
-    next: ({ name }) => message('next.rivals', { cluster: name }),
-    nextAmong: splitStep,
+    next: (params) => splitStep(params) ?? message('next.rivals', { cluster: params.name }),
   }),
   'no-lock': cause({
     meaning: 'No member holds the leader lock.',

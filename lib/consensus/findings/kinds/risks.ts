@@ -24,8 +24,8 @@ import { lastedMs, reported } from '../facts.ts';
 import { servesWithoutVotes } from '../groups.ts';
 import { about, impact, unexplained } from '../kind.ts';
 import { areMostReplicasDown, dataNodes, downReplicas } from '../nodes.ts';
-import { asReplicas } from '../one-writer.ts';
 import { hasUnlistedSpare, hasVotes, lacksSpare, lacksVotes, removedVoters, ruleOf } from '../votes.ts';
+import { starting } from '../step.ts';
 
 /** A planned stop of the leader may leave a cluster without one for this long. */
 const HANDOVER_MS: Ms = 10_000;
@@ -57,6 +57,7 @@ export const RISKS = {
   'few-known-voters': impact({
     meaning: 'The monitored voters have none to spare, and the others may be up or down.',
     effect: 'endangers',
+    basis: 'inferred',
     find: reported((facts) => hasUnlistedSpare(facts) && lacksSpare(facts)),
     say: reported(({ view }, { name }) => {
       const { alive, voters, quorumSize } = view.writes.quorum;
@@ -70,6 +71,7 @@ export const RISKS = {
   contradicted: impact({
     meaning: 'A write has succeeded, although the members’ reports say that none can.',
     effect: 'endangers',
+    basis: 'measured',
     // It replaces the findings that a write refutes: see `measured.ts`.
     find: () => false,
     say: (_facts, { name }) => worded(message('verdict.contradicted', { name }), 'headline.attention'),
@@ -79,24 +81,26 @@ export const RISKS = {
   'management-quorum-lost': impact({
     meaning: 'Too few of the members that manage the cluster are left, so nothing that fails is replaced.',
     effect: 'endangers',
+    basis: 'inferred',
     find: reported((facts) => lacksVotes(facts) && servesWithoutVotes(facts)),
     say: reported(quorumLostWording),
     alerts: [QUORUM_LOST, NO_LEADER],
-    next: ({ name }) => message('next.members', { name }),
-    nextAmong: asReplicas,
+    next: ({ name }) => starting(message('next.members', { name })),
   }),
   'replicas-down': impact({
     meaning: 'Several members are down, and may hold most replicas of some data.',
     effect: 'endangers',
+    basis: 'measured',
     find: reported((facts) => !areMostReplicasDown(facts) && about(downReplicas(facts))),
     say: replicasDownWording,
     canBePlanned: true,
     alerts: [SEVERAL_REPLICAS_DOWN, 'NodeDown'],
-    next: ({ nodes }) => message('next.bring-back', { nodes }),
+    next: ({ nodes }) => starting(message('next.bring-back', { nodes })),
   }),
   'data-nodes-down': impact({
     meaning: 'Several of the nodes that hold the data are down, and may have most replicas of some of it.',
     effect: 'endangers',
+    basis: 'measured',
     find: reported((facts) => dataNodes(facts).up > 0 && dataNodes(facts).down > 1),
     say: reported((facts, { name }) =>
       worded(message('verdict.data-nodes-down', { name, count: dataNodes(facts).down }), 'headline.at-risk'),
@@ -120,6 +124,7 @@ export const RISKS = {
   'no-spare': impact({
     meaning: 'The cluster can’t tolerate another failure, counting suspect members as down.',
     effect: 'endangers',
+    basis: 'inferred',
     find: reported((facts) => lacksSpare(facts) && !hasUnlistedSpare(facts)),
     say: reported(noSpareWording),
     canBePlanned: true,
@@ -129,6 +134,7 @@ export const RISKS = {
   'no-spare-since-removal': impact({
     meaning: 'Voters were removed after a failure, and those that are left have none to spare.',
     effect: 'endangers',
+    basis: 'inferred',
     find: reported((facts) => {
       const { leader, quorum } = facts.cluster;
       return leader?.state === 'one' && (quorum?.margin.pessimistic ?? 0) <= 0 && about(removedVoters(facts));

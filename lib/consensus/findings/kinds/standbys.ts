@@ -42,6 +42,7 @@ export const STANDBYS = {
     meaning:
       'The primary is read-only, and has data of another cluster. Quorate may not see whether it is a standby.',
     effect: 'weakens',
+    basis: 'inferred',
     find: (facts) =>
       facts.view?.outlook.statedBy.keys().some((node) => facts.known?.(node).isReadOnlyPrimary === true) ===
         true && standbyIn('possible')(facts),
@@ -68,6 +69,7 @@ export const STANDBYS = {
   'standby-possible': cause({
     meaning: 'The cluster may replicate from another one, and Quorate lacks the privilege to tell.',
     effect: 'none',
+    basis: 'inferred',
     find: standbyIn('possible'),
     why: (_facts, { error }) => message('why.standby-possible', { error }),
   }),

@@ -3,22 +3,18 @@ import type { NamedLimit } from '#lib/model/risks/limit.ts';
 
 import { CLUSTER_DEGRADED, MEMBER_NOT_SERVING } from '../alerts.ts';
 import { reported } from '../facts.ts';
-import { about, directCause, naming, unexplained } from '../kind.ts';
-import type { Cause } from '../kind.ts';
+import { about, directCause, findOut, naming, unexplained } from '../kind.ts';
 import { failedAtLimit, limitStep, resourceName } from '../limits.ts';
 import { membersIn } from '../nodes.ts';
-import { asReplicas, formerPrimaries, isUnmanaged, rejoinStep } from '../one-writer.ts';
+import { formerPrimaries, isUnmanaged, rejoinStep } from '../one-writer.ts';
 import { PAST_POD_CAUSES, podCauseText, podFindings, podStep } from '../pods.ts';
 import { states } from '../stated.ts';
+import { risky, starting } from '../step.ts';
 
 /** A member that names its fault also fails some check, and that raises one of these. */
 const OF_ITS_FAILURE = ['NodeDown', 'WritesFailing', 'MemberNotServing', 'MemberUnreadable'];
 
 const DISK: NamedLimit = { resource: 'disk', part: '' };
-
-/** Whoever repairs a member starts it next. The cause says what to repair, and it may be known of no member. */
-const ifFormerPrimary: NonNullable<Cause['nextAmong']> = (cluster, subjects, nodeOf) =>
-  subjects.length === 0 ? null : asReplicas(cluster, subjects, nodeOf);
 
 /** Causes that a member, or a connection to it, states or shows. They outrank whatever is inferred from the symptoms. */
 export const STATED_FAULTS = {
@@ -31,8 +27,7 @@ export const STATED_FAULTS = {
     outlastsRestart: true,
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
-    next: ({ nodes, system, limit = DISK }) => limitStep(limit, nodes, system),
-    nextAmong: ifFormerPrimary,
+    next: ({ nodes, system, limit = DISK }) => starting(limitStep(limit, nodes, system)),
   }),
   'disk-full': directCause({
     meaning: 'An error of a member or of the write check says that no space is left.',
@@ -42,8 +37,7 @@ export const STATED_FAULTS = {
     outlastsRestart: true,
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
-    next: (subjects) => message('next.free-disk', naming(subjects)),
-    nextAmong: ifFormerPrimary,
+    next: (subjects) => starting(message('next.free-disk', naming(subjects))),
   }),
   'disk-failed': directCause({
     meaning: 'An error says that a disk has failed, or that its file system is read-only.',
@@ -53,8 +47,7 @@ export const STATED_FAULTS = {
     outlastsRestart: true,
     canBePlanned: true,
     alerts: OF_ITS_FAILURE,
-    next: (subjects) => message('next.repair-disk', naming(subjects)),
-    nextAmong: ifFormerPrimary,
+    next: (subjects) => starting(message('next.repair-disk', naming(subjects))),
   }),
   sealed: directCause({
     meaning: 'A Vault server says that it is sealed.',
@@ -76,6 +69,7 @@ export const STATED_FAULTS = {
   }),
   'certificate-expired': directCause({
     meaning: 'The TLS certificate of a member has expired.',
+    basis: 'measured',
     find: states('certificate-expired'),
     tell: (subjects) => message('why.certificate-expired', naming(subjects)),
     past: { 'why.certificate-expired': 'past.certificate-expired' },
@@ -95,6 +89,7 @@ export const STATED_FAULTS = {
   }),
   hangs: directCause({
     meaning: 'A member takes connections and its peers hear it, but it doesn’t respond to requests.',
+    basis: 'measured',
     find: reported(({ nodes, liveness }) =>
       about(nodes.filter(({ node }) => liveness(node).withheld && liveness(node).accepts === true)),
     ),
@@ -106,6 +101,7 @@ export const STATED_FAULTS = {
   }),
   'restart-loses-data': directCause({
     meaning: 'A master without a log on disk is down, and no replica has taken over yet.',
+    basis: 'inferred',
     find: reported((facts) => {
       const { view, known } = facts;
       const isReplaced = (node: string): boolean =>
@@ -120,11 +116,15 @@ export const STATED_FAULTS = {
     past: { 'why.volatile': 'past.down' },
     canBePlanned: true,
     alerts: ['NodeDown'],
-    next: ({ nodes, system }) =>
-      message('next.fail-over', { nodes, by: system === 'redis' ? 'sentinel' : 'cluster' }),
+    next: (params) => {
+      const { nodes, system } = params;
+      const by = system === 'redis' ? 'sentinel' : 'cluster';
+      return risky('promote', message('next.fail-over', { nodes, by }), findOut(params));
+    },
   }),
   stranded: directCause({
     meaning: 'A replica still follows a former primary that is down, and nothing points it at the new one.',
+    basis: 'inferred',
     find: reported(({ cluster, view, liveness }) => {
       if (!isUnmanaged(cluster) || view.leader.state !== 'one') return null;
       const gone = formerPrimaries(cluster).flatMap(({ node }) =>
@@ -143,14 +143,13 @@ export const STATED_FAULTS = {
     tell: ({ nodes, count }) => message('why.stranded', { nodes, count }),
     past: { 'why.stranded': 'past.stranded' },
     alerts: [CLUSTER_DEGRADED],
-    next: ({ nodes }) => message('next.logs', { nodes }),
-    nextAmong: (cluster, subjects, nodeOf) =>
+    next: ({ cluster, subjects, nodeOf, nodes }) =>
       rejoinStep(
         cluster,
         formerPrimaries(cluster).map(({ node }) => node),
         nodeOf,
         subjects,
-      ),
+      ) ?? message('next.logs', { nodes }),
   }),
   pod: directCause({
     meaning:

@@ -13,6 +13,7 @@ import type { Facts } from '../facts.ts';
 import { about, cause, directCause, findOut, impact, unexplained } from '../kind.ts';
 import type { Cause, Evidence, StepParams } from '../kind.ts';
 import { isUnmanaged } from '../one-writer.ts';
+import { risky } from '../step.ts';
 
 /** Longer than a backup or an upgrade takes. */
 const FORGOTTEN_MS: Ms = 6 * 3_600_000;
@@ -82,24 +83,21 @@ const meaningOf = ({ nodes, count, state }: Pick<StepParams, 'nodes' | 'count' |
 /** What the causes below have in common. @param otherwise the step for a state without a remedy */
 const remedied = (
   otherwise: (params: StepParams) => Text,
-): Pick<Cause, 'effect' | 'why' | 'canBePlanned' | 'alerts' | 'topic' | 'next' | 'withoutStop'> => {
-  const next = (params: StepParams): Text => {
+): Pick<Cause, 'effect' | 'why' | 'canBePlanned' | 'alerts' | 'topic' | 'next'> => ({
+  effect: 'weakens',
+  why: (_facts, evidence) => meaningOf(evidence),
+  canBePlanned: true,
+  alerts: [CLUSTER_DEGRADED],
+  topic: 'replication',
+  next: (params) => {
     const { nodes, count, state } = params;
-    return state?.remedy === undefined ? otherwise(params) : { code: state.remedy, params: { nodes, count } };
-  };
-  return {
-    effect: 'weakens',
-    why: (_facts, evidence) => meaningOf(evidence),
-    canBePlanned: true,
-    alerts: [CLUSTER_DEGRADED],
-    topic: 'replication',
-    next,
-    withoutStop: (params) =>
-      params.state?.remedyStops === true
-        ? message('next.keep-running', { nodes: params.nodes, count: params.count })
-        : next(params),
-  };
-};
+    if (state?.remedy === undefined) return otherwise(params);
+    const text = { code: state.remedy, params: { nodes, count } };
+    return state.remedyStops === true
+      ? risky('stop', text, message('next.keep-running', { nodes, count }))
+      : text;
+  },
+});
 
 /** The kinds in this file follow from the table of states that each system has. */
 export const PLANNED_STOPS = {

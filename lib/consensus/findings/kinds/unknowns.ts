@@ -52,11 +52,13 @@ const unknown = (kind: Omit<Impact, 'role' | 'effect'>): Impact =>
 export const UNKNOWNS = {
   unreadable: unknown({
     meaning: 'No member that is up can be read.',
+    basis: 'measured',
     find: (facts) => unreadMembers(facts, true),
     ...UNREADABLE,
   }),
   'monitor-slow': unknown({
     meaning: 'Quorate runs too slowly to judge the members that the cluster needs.',
+    basis: 'measured',
     find: ({ cluster: { leader, quorum }, nodes, liveness }) => {
       const isOpen =
         quorum === null
@@ -70,6 +72,7 @@ export const UNKNOWNS = {
   }),
   'write-unreachable': unknown({
     meaning: 'The write check can no longer connect, and Quorate can’t tell whether others can.',
+    basis: 'measured',
     find: reported(writesShow('unreachable')),
     say: (_facts, { name, error }) =>
       worded(message('verdict.write-unreachable', { name, error }), 'headline.unknown'),
@@ -86,6 +89,7 @@ export const UNKNOWNS = {
   }),
   'writer-unreachable': unknown({
     meaning: 'Only its peers hear a member that clients must reach to write.',
+    basis: 'measured',
     find: reported(unreachableWriters),
     say: (_facts, { name, nodes }) =>
       worded(message('verdict.writer-unreachable', { name, nodes }), 'headline.unknown'),
@@ -137,6 +141,7 @@ export const UNKNOWNS = {
   }),
   'checks-paused': unknown({
     meaning: 'No node of a job is known to be up or down, because its TCP check needs a working MySQL login.',
+    basis: 'measured',
     find: (facts) => areAll(facts, 'unknown') && about(pausedNodes(facts)),
     say: (_facts, { name }) => worded(message('headline.unknown', { name })),
     why: failingReason('unheard'),
@@ -152,6 +157,7 @@ export const UNKNOWNS = {
   }),
   'first-heartbeat-due': unknown({
     meaning: 'No node has been heard from.',
+    basis: 'measured',
     find: (facts) => areAll(facts, 'unknown') && countsNodes(facts) && pausedNodes(facts).length === 0,
     say: unheardWording,
     next: ({ name }) => message('next.silent-members', { name }),
@@ -159,6 +165,7 @@ export const UNKNOWNS = {
   undetected: unknown({
     meaning:
       'The nodes are up, but their system isn’t recognized. Open ports don’t show that a cluster works.',
+    basis: 'measured',
     find: (facts) => {
       const { view, cluster, nodes } = facts;
       if (view !== null || cluster.system !== 'auto') return false;

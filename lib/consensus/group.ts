@@ -409,6 +409,7 @@ export const createGroup = (
         maintenanceAlarms: adapter.maintenanceAlarms,
         isProbedAtClientPort: adapter.isProbedAtClientPort,
         hasUncleanElection: unclean.length > 0,
+        isChurning: leaderChanges.isChurning(),
         dependencies,
         known: view.known,
         before: status,

@@ -1,3 +1,4 @@
+import { CHURN } from '#lib/consensus/history/leader-changes.ts';
 import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import { LIMIT_PAGE, LIMIT_WARNINGS } from '#lib/model/risks/limit.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
@@ -21,6 +22,10 @@ import { SITE_RULES } from './site-rules.ts';
 
 const watchdogsIn = (states: string): string =>
   `max by (watchdog) (quorate_watchdog_state{state=~"${states}"}) == 1`;
+
+// `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader, and the monitor
+// too, which then counts from 0.
+const LEADER_CHANGES = `changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > ${CHURN.changes} + (max_over_time(quorate_cluster_restarted_leaders[10m]) or 0 * quorate_cluster_leader_changes_total)`;
 
 /** The rules about nodes, and those that follow from no finding. */
 const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
@@ -74,9 +79,8 @@ const GENERAL: readonly Omit<BuiltinRule, 'tests'>[] = [
   {
     name: 'LeaderChurn',
     worse: 'quorate_cluster_has_leader == 0',
-    // `increase` would extrapolate three changes to more. A rolling restart may stop each member once as the leader,
-    // and the monitor too, which then counts from 0.
-    expr: 'changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (max_over_time(quorate_cluster_restarted_leaders[10m]) or 0 * quorate_cluster_leader_changes_total)',
+    expr: `${LEADER_CHANGES} and on (cluster) quorate_cluster_finding{kind="leader-churn"}`,
+    measure: LEADER_CHANGES,
     severity: 'warning',
     summary: '{{ $labels.cluster }} changes leaders too often.',
     description:

@@ -263,6 +263,8 @@ export const TESTS: Readonly<Record<string, string>> = {
         values: 0x10 1x5 2x5 3x5 4x5 0x70
       - series: quorate_cluster_restarted_leaders{cluster="drained"}
         values: 0x10 1x5 2x5 3x11 0x70
+      - series: quorate_cluster_finding{cluster="kv", kind="leader-churn"}
+        values: _x29 1x70
       - series: quorate_cluster_leader_changes_total{cluster="kv"}
         values: 0x10 1x5 2x5 3x5 4x5 5x70
     alert_rule_test:

@@ -56,6 +56,8 @@ export interface Facts {
   readonly isProbedAtClientPort?: boolean | undefined;
   /** Since the last verdict. */
   readonly hasUncleanElection?: boolean;
+  /** Its leader has lately changed more often than restarts explain. */
+  readonly isChurning?: boolean;
   readonly dependencies?: Dependencies | undefined;
   /** The last verdict, for how long findings have lasted. */
   readonly before: ClusterStatus | null;

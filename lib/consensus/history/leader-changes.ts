@@ -8,8 +8,8 @@ import type { Renames } from './renames.ts';
 
 /** A leader hands over before it stops, or is replaced afterwards. */
 const HANDOVER_MS: Ms = 30_000;
-/** The range of the rule `LeaderChurn`. */
-const WINDOW_MS: Ms = 600_000;
+/** A cluster may change its leader this often within this time, besides once for each leader that is restarted. */
+export const CHURN = { changes: 3, windowMs: 600_000 } as const;
 
 const isKnown = (status: ClusterStatus | null): boolean => (status?.leader?.state ?? 'unknown') !== 'unknown';
 
@@ -19,6 +19,7 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
   let leader = restored?.leader?.node ?? null;
   let term = restored?.leader?.term ?? null;
   let total = 0;
+  let changedAt: Ms[] = [];
   const stoppedAt = new Map<NodeId, Ms>();
   const replacedAt = new Map<NodeId, Ms>();
   const restartedAt = new Map<NodeId, Ms>();
@@ -42,13 +43,15 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
       if (elected !== undefined) term = status.leader?.term ?? null;
       if (elected !== found) {
         total += 1;
+        changedAt.push(now);
         if (leader !== null) replacedAt.set(leader, now);
       }
       leader = elected?.node ?? leader;
       wasKnown ||= isKnown(status);
       expire(stoppedAt, now - HANDOVER_MS);
       expire(replacedAt, now - HANDOVER_MS);
-      expire(restartedAt, now - WINDOW_MS);
+      expire(restartedAt, now - CHURN.windowMs);
+      changedAt = changedAt.filter((at) => at >= now - CHURN.windowMs);
       for (const node of replacedAt.keys()) if (stoppedAt.has(node)) restartedAt.set(node, now);
       return drafts.map((draft) =>
         draft === found
@@ -63,6 +66,7 @@ export const createLeaderChanges = (restored: ClusterStatus | null) => {
     total: (): number => total,
     /** How many members lately stopped as leaders. Each counts once, so that a crash loop isn't excused. */
     restarted: (): number => restartedAt.size,
+    isChurning: (): boolean => changedAt.length - restartedAt.size > CHURN.changes,
   };
 };
 

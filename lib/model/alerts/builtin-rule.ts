@@ -7,6 +7,8 @@ export interface BuiltinRule {
   /** Unique among all of them. */
   readonly name: string;
   readonly expr: string;
+  /** `expr` without its finding. It is used for a threshold that a user has lowered, at which the verdict may find nothing yet. */
+  readonly measure?: string;
   readonly forMs?: Ms;
   readonly keepFiringForMs?: Ms;
   readonly missingData?: MissingDataPolicy;

@@ -33,11 +33,17 @@ export const overrideProblem = (name: string, { clusters, ...changes }: RuleOver
 /** Labels are templates, so a name with braces is quoted. */
 const literal = (text: string): string => (text.includes('{{') ? `{{ ${JSON.stringify(text)} }}` : text);
 
+const exprWith = ({ name, expr }: Rule, threshold: number): string => {
+  const { measure, expr: usual = expr } = DECLARED_RULES.get(name) ?? {};
+  if (measure === undefined) return withThreshold(expr, threshold);
+  return withThreshold(threshold < (thresholdOf(usual)?.value ?? 0) ? measure : usual, threshold);
+};
+
 /** A rule with the changes of an override, whichever clusters that names. Its unit tests no longer apply. */
 export const overridden = (rule: Rule, { forMs, threshold, severity, receiver }: RuleOverride): Rule => ({
   ...rule,
   forMs: forMs ?? rule.forMs,
-  expr: threshold === undefined ? rule.expr : withThreshold(rule.expr, threshold),
+  expr: threshold === undefined ? rule.expr : exprWith(rule, threshold),
   labels: {
     ...rule.labels,
     ...(severity === undefined ? {} : { severity }),

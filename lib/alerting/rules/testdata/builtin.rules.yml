@@ -103,7 +103,7 @@ groups:
           summary: "{{ $labels.cluster }} lacks {{ $value }} of its voters."
           description: Replace what is missing, or accept the smaller cluster on its page.
       - alert: LeaderChurn
-        expr: changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (max_over_time(quorate_cluster_restarted_leaders[10m]) or 0 * quorate_cluster_leader_changes_total)
+        expr: changes(quorate_cluster_leader_changes_total[10m]) - resets(quorate_cluster_leader_changes_total[10m]) > 3 + (max_over_time(quorate_cluster_restarted_leaders[10m]) or 0 * quorate_cluster_leader_changes_total) and on (cluster) quorate_cluster_finding{kind="leader-churn"}
         labels:
           severity: warning
         annotations:

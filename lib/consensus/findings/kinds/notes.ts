@@ -1,13 +1,14 @@
 import { message } from '#lib/messages/message.ts';
 
+import { CHURN } from '#lib/consensus/history/leader-changes.ts';
 import { groupNames } from '#lib/consensus/verdict/group-sentences.ts';
 import { MEMBERS_MISSING } from '../alerts.ts';
 import { writesShow } from '../clients.ts';
 import { dependenciesThatAre } from '../dependencies.ts';
-import { reported } from '../facts.ts';
+import { lastedMs, reported } from '../facts.ts';
 import { gapReason } from '../gaps.ts';
 import { groupsWithoutSpare } from '../groups.ts';
-import { about, cause } from '../kind.ts';
+import { about, cause, unexplained } from '../kind.ts';
 import { membersIn } from '../nodes.ts';
 import { unmonitoredReplicas } from '../replicas.ts';
 import { removedVoters } from '../votes.ts';
@@ -89,6 +90,19 @@ export const NOTES = {
           'While this lasts, a fault may go unnoticed. Settings ▸ Targets has the error of each request.',
       },
     ],
+  }),
+  'leader-churn': cause({
+    meaning:
+      'The leader has changed more than three times in 10 minutes, apart from restarts. It ends 10 minutes after the last change.',
+    effect: 'none',
+    // The last verdict also outlives a restart of Quorate, which the count doesn't.
+    find: (facts) =>
+      facts.isChurning === true ||
+      (lastedMs(facts, 'leader-churn') > 0 &&
+        facts.now - (facts.cluster.leader?.since ?? 0) < CHURN.windowMs),
+    why: () => message('why.leader-churn'),
+    alerts: ['LeaderChurn'],
+    ...unexplained('election'),
   }),
   returning: cause({
     meaning: 'A node of a group without votes responds again. It counts from its first heartbeat.',

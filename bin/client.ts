@@ -19,7 +19,8 @@ const clusters = z.object({
   clusters: z.array(
     z.object({
       name: z.string(),
-      // An older instance has no summary and no findings.
+      // An older instance has no status, summary or findings.
+      status: z.string().optional(),
       verdict: z.object({
         level: z.string(),
         sentence: said,
@@ -160,10 +161,10 @@ export const showStatus = async (url: string, failsOnPartialOutage: boolean): Pr
     if (!(cause instanceof RequestError && cause.code === 'not-found'))
       console.log(`Alerts can’t be read: ${messageOf(cause)}`);
   });
-  for (const { name, verdict } of shown.clusters) {
+  for (const { name, verdict, status: word = verdict.level } of shown.clusters) {
     const { title = verdict.sentence, impact = [], cause = [], next = null } = verdict.summary ?? {};
     const isWell = verdict.level === 'healthy' && cause.length === 0;
-    console.log(`${verdict.level.padEnd(9)} ${name.padEnd(20)} ${(isWell ? verdict.sentence : title).text}`);
+    console.log(`${word.padEnd(11)} ${name.padEnd(20)} ${(isWell ? verdict.sentence : title).text}`);
     for (const [part, texts] of Object.entries({
       Impact: impact,
       Cause: cause,

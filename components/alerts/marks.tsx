@@ -19,9 +19,6 @@ export const AlertMark = ({ alert }: { alert: Pick<AlertDto, 'state' | 'severity
   return <Marked glyph={word === 'resolved' ? 'up' : word} ink={INKS[word]} word={t(`alerts.${word}`)} />;
 };
 
-/** Takes the place of “healthy” in the row of a cluster or a check. */
-export const CriticalMark = () => <AlertMark alert={{ state: 'firing', severity: 'critical' }} />;
-
 export const AlertCount = ({
   word,
   count,

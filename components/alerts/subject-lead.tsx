@@ -4,11 +4,11 @@ import { Link } from '#components/shell/link.tsx';
 import { Pending } from '#components/shell/opening.tsx';
 import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import { FAILING_PROBES } from '#lib/model/probes.ts';
+import { isWell } from '#lib/model/status.ts';
 import type { CriticalDto } from '#lib/status/critical-schema.ts';
 import {
   criticalMark,
   criticalTitle,
-  isWell,
   NOTHING_CRITICAL,
   probesSentence,
 } from '#lib/status/summaries/critical.ts';
@@ -73,6 +73,7 @@ export const SubjectLead = ({
   children,
 }: {
   about: About;
+  /** Without the alerts, which it lists itself. */
   mark: Headline['mark'];
   headline: React.ReactNode;
   /** What explains the headline. */
@@ -88,14 +89,14 @@ export const SubjectLead = ({
   const title = criticalTitle(mark, critical);
   return (
     <Lead
-      glyph={title === null ? glyphOfMark(mark) : criticalMark(critical)}
+      glyph={glyphOfMark(criticalMark(mark, critical))}
       headline={title === null ? headline : translate(title)}
       className={className}
     >
       {title !== null && <CriticalLines critical={critical} isTitle />}
       {title !== null && keepsHeadline && (
         <p className="lede col-start-2 mt-1 text-ink">
-          <Glyph name={glyphOfMark(mark)} /> {headline}
+          <Glyph name={mark} /> {headline}
         </p>
       )}
       {lede}

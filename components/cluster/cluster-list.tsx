@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 
-import { useCritical } from '#components/alerts/use-critical.ts';
 import { CheckTable } from '#components/overview/check-table.tsx';
 import { ClusterTable } from '#components/overview/cluster-table.tsx';
 import { NoCluster } from '#components/overview/no-cluster.tsx';
@@ -20,7 +19,7 @@ export const ClusterList = () => {
   const { isPast } = useInstant();
   const { clusters, naming, at } = useSnapshot();
   const [search, setSearch] = useState('');
-  const found = worstFirst(clusters, useCritical()).filter(({ name, title = '', system }) =>
+  const found = worstFirst(clusters).filter(({ name, title = '', system }) =>
     matchesAll(search, [name, title, system]),
   );
   const { checks = [], others = [] } = Object.groupBy(found, (cluster) =>

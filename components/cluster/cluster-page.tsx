@@ -19,6 +19,7 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { SummaryLead } from '#components/summary/summary.tsx';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import { isFleet } from '#lib/model/clusters/size.ts';
+import { ownStatusOf } from '#lib/model/status.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
 
@@ -37,7 +38,7 @@ const Head = ({ cluster }: { cluster: ClusterDto }) => {
   return (
     <div className="flex items-start gap-x-6 gap-y-3 max-lg:flex-col">
       <SummaryLead
-        mark={verdict.level}
+        mark={ownStatusOf(cluster)}
         about={{ cluster: id }}
         summary={{ ...verdict.summary, impact }}
         className="min-w-0 flex-1"

@@ -12,12 +12,11 @@ import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslate, useTranslations } from '#components/translations.tsx';
 import { sharedTerm } from '#lib/consensus/history/role-history.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
+import type { Writes } from '#lib/model/clusters/writes.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { sizeOf } from '#lib/status/summaries/clusters.ts';
 import { backersOf } from '#lib/status/summaries/consensus.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
-import { writesOf } from '#lib/status/summaries/writes.ts';
-import type { Writes } from '#lib/status/summaries/writes.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
 import { Basis } from './basis.tsx';
@@ -92,9 +91,8 @@ export const KeyFacts = ({
 }) => {
   const t = useTranslations();
   const translate = useTranslate();
-  const { id, quorum, verdict, summary } = cluster;
+  const { id, quorum, verdict, summary, writes } = cluster;
   const { nodes } = useSnapshot();
-  const writes = writesOf(cluster, nodes);
   const [suspect] = cluster.members
     .flatMap(({ node }) => nodes.get(node) ?? [])
     .filter((node) => shownState(node) === 'suspect')

@@ -1,4 +1,4 @@
-import { Marked, STATE_INK } from '#components/marks/glyphs.tsx';
+import { Marked, STATUS_INK } from '#components/marks/glyphs.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useRead } from '#components/shell/read.ts';
@@ -81,7 +81,7 @@ export const Matrix = ({ cluster }: { cluster: ClusterDto }) => {
                     ) : (
                       <Marked
                         glyph={absenceOf(to)}
-                        ink={STATE_INK[absenceOf(to)]}
+                        ink={STATUS_INK[absenceOf(to)]}
                         word={
                           peer.lastHeardMs === null
                             ? t('ui.not-heard')

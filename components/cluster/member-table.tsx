@@ -5,9 +5,9 @@ import { MemberLane } from '#components/consensus/member-lane.tsx';
 import { termKindOf, useAgreements } from '#components/consensus/use-role-history.ts';
 import type { RoleHistory } from '#components/consensus/use-role-history.ts';
 import type { Current } from '#components/maintenance/use-current.ts';
-import { Glyph, Marked } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { Flags, StateMark } from '#components/marks/state.tsx';
+import { Flags, StatusMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -134,17 +134,11 @@ export const MemberTable = ({
         {naturally(cluster.members, ({ node }) => node).map((member) => {
           const { node, lag, isLagging } = member;
           const row = nodes.get(node);
-          const state = shownState(row ?? member);
           const leads = leader?.state === 'one' && leader.node === node;
           return (
             <tr key={node} data-node={node}>
               <td>
-                {state === 'up' &&
-                cluster.summary.voters.some((voter) => voter.node === node && voter.isCutOff) ? (
-                  <Marked glyph="cut-off" ink="text-down-ink" word={t('map.cut-off')} />
-                ) : (
-                  <StateMark state={state} />
-                )}
+                <StatusMark status={member.status} />
               </td>
               <td className="wrap">
                 <Link

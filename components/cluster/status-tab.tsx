@@ -18,7 +18,6 @@ import type { ClusterDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { NO_SELECTION } from '#lib/view/selection.ts';
 import { placeKindsOf } from '#lib/view/topology/groups.ts';
-import { sidesOf } from '#lib/view/topology/sides.ts';
 
 import { KeyFacts } from './key-facts.tsx';
 import { MemberTable } from './member-table.tsx';
@@ -90,7 +89,7 @@ export const StatusTab = ({
       </>
     );
   // A partition is grouped by its sides.
-  const kinds = sidesOf(cluster).length > 0 ? [] : placeKindsOf(cluster.members, nodes);
+  const kinds = cluster.sides.length > 0 ? [] : placeKindsOf(cluster.members, nodes);
   const groupBy = kinds.find((each) => each === options.get('by'));
   return (
     <>

@@ -1,6 +1,6 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { ShortName } from '#components/marks/short-name.tsx';
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
@@ -27,8 +27,8 @@ const rank = (member: Member): number =>
 
 const Verdict = ({ member }: { member: Member }) => {
   const t = useTranslations();
-  if (!isRead(member) && member.isMaintained === true) return <StateMark state="maintenance" />;
-  if (!isRead(member) && member.state === 'down') return <StateMark state="down" />;
+  if (!isRead(member) && member.isMaintained === true) return <StatusMark status="maintenance" />;
+  if (!isRead(member) && member.state === 'down') return <StatusMark status="down" />;
   if (!isRead(member))
     return (
       <Marked

@@ -1,4 +1,4 @@
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
@@ -46,7 +46,7 @@ export const ClusterLink = ({
   children: React.ReactNode;
 }) => (
   <span className="flex w-[40%] flex-none items-center gap-1.5">
-    <Glyph name={data.criticalIds.includes(row.id) ? 'critical' : LEVEL_GLYPH[row.level]} />
+    <Glyph name={row.status} />
     <a
       className="truncate font-head hover:underline"
       href={withBasePath(topologyPage(row.id, pastOf(data)))}

@@ -94,10 +94,10 @@ export const ClusterFrame = ({
 }) => {
   const t = useTranslations();
   const { cluster } = data;
-  const { level, summary } = cluster.verdict;
+  const { summary } = cluster.verdict;
   const said = useSaid(
     data.headline ?? {
-      mark: level,
+      mark: cluster.status,
       title: summary.title,
       cause: summary.cause,
       names: summary.subjects.map(({ name }) => name),

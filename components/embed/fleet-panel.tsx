@@ -3,6 +3,7 @@ import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
 import { nameLength, shortNames } from '#lib/model/strings/short-names.ts';
 import { withFewerColumns } from '#lib/view/topology/fewer-columns.ts';
 
@@ -34,8 +35,7 @@ const Cell = ({
 }) => {
   const t = useTranslations();
   const counted = marks.map(
-    ({ mark, count }) =>
-      `${count} ${t(mark === 'leader' ? 'ui.role.leader' : mark === 'cut-off' ? 'grid.cut-off' : `ui.state.${mark}`)}`,
+    ({ mark, count }) => `${count} ${t(mark === 'leader' ? 'ui.role.leader' : STATUS_WORD[mark])}`,
   );
   return (
     <span

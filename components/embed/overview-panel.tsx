@@ -1,9 +1,10 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
-import { StateCount } from '#components/marks/state.tsx';
+import { StatusCountList } from '#components/marks/state.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
 
 import { AllClustersFrame, ClusterLink } from './all-clusters.tsx';
 import { Value, Values } from './frame.tsx';
@@ -19,7 +20,7 @@ const LeaderName = ({ node }: { node: string }) => (
 /** All clusters in one sentence, then one row per cluster, worst first. */
 export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => {
   const t = useTranslations();
-  const { rows, counts, kinds, total, rangeMs } = data;
+  const { rows, statuses, kinds, total, rangeMs } = data;
   return (
     <AllClustersFrame title={t('ui.overview')} data={data}>
       <Values>
@@ -33,10 +34,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
             ),
         )}
         <Value label={t('ui.nodes')}>
-          {(['down', 'suspect', 'up'] as const).map((state) => (
-            <StateCount key={state} state={state} count={counts[state]} />
-          ))}
-          {counts.maintenance > 0 && <StateCount state="maintenance" count={counts.maintenance} />}
+          <StatusCountList counts={statuses} />
         </Value>
       </Values>
       <Rows items={rows} total={total} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
@@ -46,7 +44,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
               {name}
             </ClusterLink>
             <span className="flex min-w-0 flex-1 items-center gap-1.5">
-              {row.level === 'healthy' && row.leader !== null ? (
+              {row.status === 'healthy' && row.leader !== null ? (
                 <>
                   <Glyph name="leader" />
                   <b className="truncate">
@@ -56,7 +54,7 @@ export const OverviewPanel = ({ data }: { data: EmbedOf<'brief-overview'> }) => 
                   </b>
                 </>
               ) : (
-                t(data.criticalIds.includes(row.id) ? 'alerts.critical' : `ui.level.${row.level}`)
+                t(STATUS_WORD[row.status])
               )}
             </span>
             {row.quorum !== null && (

@@ -1,10 +1,10 @@
 import dynamic from 'next/dynamic';
 
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { Replicas } from '#components/services/replicas.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { serviceLevel } from '#lib/view/topology/service-state.ts';
+import { STATUS_WORD, statusRank } from '#lib/model/status.ts';
 
 import { pastOf, servicesPage } from './addresses.ts';
 import { PanelFrame, useSaid } from './frame.tsx';
@@ -16,26 +16,22 @@ const CallMap = dynamic(async () => (await import('#components/services/call-map
   ssr: false,
 });
 
-const WORST_FIRST = ['lost', 'degraded', 'unknown', 'healthy'];
-
 /** Services and their calls as a map, or as a list where that would be too small to read. */
 export const ServicesPanel = ({ data }: { data: EmbedOf<'services'> }) => {
   const t = useTranslations();
   const { workloads, calls, counts } = data;
   const [map, measure] = useSize();
-  const sorted = workloads
-    .map((workload) => ({ ...workload, level: serviceLevel(workload, calls) }))
-    .sort((a, b) => WORST_FIRST.indexOf(a.level) - WORST_FIRST.indexOf(b.level));
+  const sorted = workloads.toSorted((a, b) => statusRank(a.status) - statusRank(b.status));
   const list = (
     <Rows items={sorted} total={counts.workloads} nameOf={({ name }) => name} nameShare={0.55}>
       {(workload, name) => (
         <li key={workload.id}>
-          <Glyph name={LEVEL_GLYPH[workload.level]} />
+          <Glyph name={workload.status} />
           <b className="flex-1 truncate">{name}</b>
           <span className="panel-roomy text-ink-3">
             <Replicas workload={workload} />
           </span>
-          {t(`ui.level.${workload.level}`)}
+          {t(STATUS_WORD[workload.status])}
         </li>
       )}
     </Rows>

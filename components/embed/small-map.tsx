@@ -1,13 +1,10 @@
 import { Glyph } from '#components/marks/glyphs.tsx';
-import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useShortNames } from '#components/marks/short-name.tsx';
 import { useCaption } from '#components/topology/map-frame.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
+import { memberMark } from '#lib/model/status.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { groupsOf, placeKindsOf } from '#lib/view/topology/groups.ts';
-import { sidesOf } from '#lib/view/topology/sides.ts';
-import type { Member } from '#lib/view/topology/sides.ts';
 
 import { useSize } from './use-fit.ts';
 
@@ -30,8 +27,8 @@ export const SmallMap = ({
   const captionOf = useCaption(cluster);
   const [size, measure] = useSize();
   const { width = 0, height = 0 } = size ?? {};
-  const { members, summary, leader } = cluster;
-  const apart = groupsOf(members, nodes, sidesOf(cluster), placeKindsOf(members, nodes)[0]);
+  const { members, sides, leader } = cluster;
+  const apart = groupsOf(members, nodes, sides, placeKindsOf(members, nodes)[0]);
   const groups = apart.length * MIN_GROUP_WIDTH <= width ? apart : groupsOf(members, nodes, [], undefined);
   const characters = Math.floor(width / groups.length / CHARACTER_WIDTH) - 2;
   const names = useShortNames(
@@ -48,12 +45,7 @@ export const SmallMap = ({
     'host',
   );
   const hasNames = groups.every((group) => (group.members.length + 1.3) * LINE_HEIGHT <= height);
-  const markOf = (member: Member): GlyphName => {
-    const state = shownState(member);
-    if (state !== 'up') return state;
-    if (summary.voters.some(({ node, isCutOff }) => node === member.node && isCutOff)) return 'cut-off';
-    return leader?.state === 'one' && leader.node === member.node ? 'leader' : 'up';
-  };
+  const markOf = ({ node, status }: ClusterDto['members'][number]) => memberMark(node, status, leader);
   return (
     <div
       ref={measure}
@@ -63,8 +55,7 @@ export const SmallMap = ({
       className="flex min-h-0 flex-1 gap-1.5 text-12"
     >
       {groups.map(({ heading, members: own }, i) => {
-        const isLost =
-          captionOf(heading)?.quorum === 'lost' || own.every((member) => shownState(member) === 'down');
+        const isLost = captionOf(heading)?.quorum === 'lost' || own.every(({ status }) => status === 'down');
         const title = titles[i] ?? '';
         return (
           <div

@@ -1,12 +1,11 @@
 import dynamic from 'next/dynamic';
 
-import { StateCount, StateMark } from '#components/marks/state.tsx';
+import { StatusCount, StatusMark } from '#components/marks/state.tsx';
 import { SuspicionScale, SuspicionTrack } from '#components/suspicion/gauges.tsx';
 import { usePhiLimits } from '#components/suspicion/phi-limits.ts';
 import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { withBasePath } from '#lib/model/base-path.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -79,7 +78,7 @@ const MostSuspect = ({ data }: { data: Data }) => {
       <Values>
         {(['down', 'suspect'] as const).map((state) => (
           <Value key={state} label={t(`ui.state.${state}`)}>
-            <StateCount state={state} count={counts[state]} />
+            <StatusCount status={state} count={counts[state]} />
           </Value>
         ))}
       </Values>
@@ -87,7 +86,7 @@ const MostSuspect = ({ data }: { data: Data }) => {
         {(row, name) => (
           <li key={row.id} data-node={row.id}>
             <span className="min-w-20 flex-none">
-              <StateMark state={shownState(row)} />
+              <StatusMark status={row.status} />
             </span>
             <a
               className="min-w-0 flex-1 truncate font-strong hover:underline"

@@ -6,8 +6,8 @@ import { useShortNames } from '#components/marks/short-name.tsx';
 import { TopologyMap } from '#components/topology/topology-map.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import { isFleet } from '#lib/model/clusters/size.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 import { phiText } from '#lib/view/format/number.ts';
 
@@ -65,8 +65,8 @@ export const TopologyPanel = ({ data }: { data: EmbedOf<'topology'> }) => {
       <ul className="sr-only top-0">
         {cluster.members.map((member) => (
           <li key={member.node}>
-            <Glyph name={shownState(member)} />
-            {member.node}, {t(`ui.state.${shownState(member)}`)}, {t(`ui.role.${member.role}`)}, φ{' '}
+            <Glyph name={member.status} />
+            {member.node}, {t(STATUS_WORD[member.status])}, {t(`ui.role.${member.role}`)}, φ{' '}
             {phiText(member.phi)}
           </li>
         ))}

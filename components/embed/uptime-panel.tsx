@@ -1,21 +1,15 @@
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { useNameOf, useTranslations } from '#components/translations.tsx';
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
 import { withOutages } from '#lib/model/clusters/availability.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
 
 import { PanelFrame, usePanelClock, usePanelNow, useSaid, useScope } from './frame.tsx';
 import { LevelStrip, RangeAxis } from './range-axis.tsx';
 import { Rows } from './rows.tsx';
 
-type Row = EmbedOf<'uptime'>['clusters'][number];
-
 /** Rounded down, so that 100 % means that there was no outage. */
 export const percentOf = (share: number): number => Math.floor(share * 10_000) / 100;
-
-const wordOf = (level: Row['level'], isPartlyLost: Row['isPartlyLost'], maintenance: Row['maintenance']) => {
-  if (isPartlyLost) return 'incidents.partly-lost';
-  return maintenance === undefined ? (`ui.level.${level}` as const) : 'ui.state.maintenance';
-};
 
 const Outages = ({ data: { clusters, at } }: { data: EmbedOf<'uptime' | 'status'> }) => {
   const t = useTranslations();
@@ -60,17 +54,15 @@ export const UptimePanel = ({ data }: { data: EmbedOf<'uptime' | 'status'> }) =>
   return (
     <PanelFrame title={t('embed.panel.uptime')} note={useScope(data)} href={null} {...useSaid(data.headline)}>
       <Rows items={clusters} nameOf={({ name }) => name} kind="cluster" nameShare={0.33}>
-        {({ id, name, level, isPartlyLost, maintenance, strip, outages, uptime, observedMs }, short) => (
+        {({ id, name, availability, strip, outages, uptime, observedMs }, short) => (
           <li key={id} data-cluster={id}>
             <span
               className="flex w-[48%] @xl:w-[38%] flex-none items-center gap-2"
-              title={t(wordOf(level, isPartlyLost, maintenance))}
+              title={t(STATUS_WORD[availability])}
             >
-              <Glyph
-                name={maintenance === undefined ? LEVEL_GLYPH[isPartlyLost ? 'lost' : level] : 'maintenance'}
-              />
+              <Glyph name={availability} />
               <b className="truncate">{short}</b>
-              <span className="sr-only">{t(wordOf(level, isPartlyLost, maintenance))}</span>
+              <span className="sr-only">{t(STATUS_WORD[availability])}</span>
             </span>
             <span className="min-w-0 flex-1">
               <LevelStrip

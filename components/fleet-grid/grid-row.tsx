@@ -1,38 +1,32 @@
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { clusterHref, nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
-import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
+import { memberMark, STATUS_WORD, statusRank } from '#lib/model/status.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
-import { isCritical } from '#lib/status/summaries/critical.ts';
 
 /** More members in one place are counted by state. */
 const MAX_MARKS = 5;
 
 const Members = ({
   nodes,
-  cluster: { leader, summary },
+  cluster: { leader },
 }: {
   nodes: readonly NodeRowDto[];
   cluster: ClusterRowDto;
 }) => {
   const t = useTranslations();
-  const leads = ({ id }: NodeRowDto): boolean => leader?.state === 'one' && leader.node === id;
-  const isCutOff = ({ id }: NodeRowDto): boolean =>
-    summary.voters.some((voter) => voter.node === id && voter.isCutOff);
-  const { marked = [], counted = [] } = Object.groupBy(nodes, (node) =>
-    nodes.length <= MAX_MARKS || leads(node) || isCutOff(node) ? 'marked' : 'counted',
+  const { marked = [], counted = [] } = Object.groupBy(nodes, ({ id, status }) =>
+    nodes.length <= MAX_MARKS || id === leader?.node || status === 'cut-off' ? 'marked' : 'counted',
   );
   return (
     <span className="flex flex-wrap items-center justify-center">
       {marked.map((node) => {
-        const state = shownState(node);
-        const glyph =
-          state === 'up' && isCutOff(node) ? 'cut-off' : state === 'up' && leads(node) ? 'leader' : state;
-        const label = `${node.title ?? node.name}: ${t(glyph === 'leader' ? 'ui.role.leader' : glyph === 'cut-off' ? 'grid.cut-off' : `ui.state.${glyph}`)}`;
+        const glyph = memberMark(node.id, node.status, leader);
+        const label = `${node.title ?? node.name}: ${t(glyph === 'leader' ? 'ui.role.leader' : STATUS_WORD[glyph])}`;
         return (
           <Link
             key={node.id}
@@ -46,13 +40,13 @@ const Members = ({
           </Link>
         );
       })}
-      {[...Map.groupBy(counted, shownState)]
-        .sort(([a], [b]) => STATE_RANK[a] - STATE_RANK[b])
+      {[...Map.groupBy(counted, ({ status }) => status)]
+        .sort(([a], [b]) => statusRank(a) - statusRank(b))
         .map(([state, own]) => (
           <span key={state} className="st relative mx-1 gap-1 text-12">
             <Glyph name={state} />
             {own.length}
-            <span className="sr-only">{t(`ui.state.${state}`)}</span>
+            <span className="sr-only">{t(STATUS_WORD[state])}</span>
           </span>
         ))}
     </span>
@@ -85,15 +79,13 @@ export const GridRow = ({
 }) => {
   const t = useTranslations();
   const lang = useLang();
-  const { id, name, verdict, quorum, writeMs, dependsOn = [] } = cluster;
+  const { id, name, status, verdict, quorum, writeMs, dependsOn = [] } = cluster;
   return (
     <tr data-cluster={id} className={`border-b border-line ${verdict.level === 'lost' ? DOWN : ''}`}>
       <th scope="row" className="py-1 pr-2 pl-1 text-left font-normal">
         <span className="relative flex items-baseline gap-1.5" title={verdict.headline.text}>
-          <Glyph name={isCritical(cluster) ? 'critical' : LEVEL_GLYPH[verdict.level]} />
-          <span className="sr-only">
-            {t(isCritical(cluster) ? 'alerts.critical' : `ui.level.${verdict.level}`)}
-          </span>
+          <Glyph name={status} />
+          <span className="sr-only">{t(STATUS_WORD[status])}</span>
           {depth > 0 && (
             <span aria-hidden="true" className="text-ink-3" style={{ paddingLeft: 12 * (depth - 1) }}>
               └

@@ -28,6 +28,8 @@ export const APPEARANCE_STYLES: Readonly<Record<Appearance, Style>> = {
   up: { ...edged, width: 0.5, fill: '--phi-0', ink: '--on-phi-0' },
   suspect: { ...plain, fill: '--st-suspect', ink: '--on-suspect' },
   down: { ...plain, fill: '--st-down', ink: '--on-down', hasCross: true },
+  critical: { ...plain, fill: '--st-down', ink: '--on-down' },
+  'cut-off': { ...outline, stroke: '--st-down' },
   recovering: { ...outline, stroke: '--st-ok' },
   degraded: { ...outline, stroke: '--st-suspect' },
   maintenance: { ...outline, stroke: '--st-maint' },

@@ -1,11 +1,21 @@
 import { useCallback } from 'react';
 
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
+import { countStatuses } from '#lib/model/status.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
 
-const COUNTED = ['up', 'degraded', 'recovering', 'suspect', 'down', 'maintenance', 'unknown'] as const;
+const COUNTED = [
+  'up',
+  'degraded',
+  'recovering',
+  'suspect',
+  'critical',
+  'cut-off',
+  'down',
+  'maintenance',
+  'unknown',
+] as const;
 
 /** Formats the number of nodes per state: `249 up, 1 suspect`. Omits states without nodes, except `up`. */
 export const useCounts = () => {
@@ -13,13 +23,9 @@ export const useCounts = () => {
   const t = useTranslations();
   return useCallback(
     (ids: readonly string[], members: ReadonlyMap<string, NodeRowDto>): string => {
-      const counts = { up: 0, degraded: 0, recovering: 0, suspect: 0, down: 0, maintenance: 0, unknown: 0 };
-      for (const id of ids) {
-        const node = members.get(id);
-        counts[node === undefined ? 'unknown' : shownState(node)] += 1;
-      }
-      return COUNTED.filter((word) => word === 'up' || counts[word] > 0)
-        .map((word) => t(`fleet.count.${word}`, { count: counts[word] }))
+      const counts = countStatuses(ids.map((id) => members.get(id) ?? { status: 'unknown' }));
+      return COUNTED.filter((word) => word === 'up' || word in counts)
+        .map((word) => t(`fleet.count.${word}`, { count: counts[word] ?? 0 }))
         .join(lang === 'zh' ? '，' : ', ');
     },
     [lang, t],

@@ -43,6 +43,7 @@ export const FleetLegend = ({
     >
       {(colouring === 'state' ? STATE_APPEARANCES : PHI_APPEARANCES).map((appearance) => {
         const count = counts.get(appearance) ?? 0;
+        if (count === 0 && (appearance === 'cut-off' || appearance === 'critical')) return null;
         return (
           <li
             key={appearance}

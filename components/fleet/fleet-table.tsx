@@ -1,14 +1,13 @@
 import { memo, useMemo, useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
-import { Flags, StateMark } from '#components/marks/state.tsx';
+import { Flags, StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useTranslations } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import type { Fleet } from '#lib/view/topology/fleet.ts';
@@ -22,7 +21,7 @@ const Row = memo(({ node, zone, place }: { node: NodeRowDto; zone: string; place
   return (
     <tr className="pick relative h-7 max-[720px]:h-11" data-node={node.id}>
       <td>
-        <StateMark state={shownState(node)} />
+        <StatusMark status={node.status} />
       </td>
       <td className="wrap">
         <Link href={nodeHref(node.id)} prefetch={false} className="font-strong after:absolute after:inset-0">

@@ -1,9 +1,8 @@
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useNow } from '#components/shell/use-now.ts';
 import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import type { Fleet, Place } from '#lib/view/topology/fleet.ts';
@@ -30,7 +29,7 @@ const NodeNote = ({ node, kind }: { node: NodeRowDto; kind: Fleet['kind'] }) => 
         >
           {node.title ?? node.name}
         </Link>
-        <StateMark state={shownState(node)} />
+        <StatusMark status={node.status} />
       </span>
       <span className="text-ink-2">{translate(suspicionOf(node, now).text)}</span>
       <span className="truncate text-ink-3">

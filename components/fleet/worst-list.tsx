@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react';
 
-import { Glyph, STATE_INK } from '#components/marks/glyphs.tsx';
+import { Glyph, STATUS_INK } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
@@ -8,7 +8,6 @@ import { useNow } from '#components/shell/use-now.ts';
 import { SuspicionTrack } from '#components/suspicion/gauges.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -55,8 +54,8 @@ const Row = memo(({ node, names, places, place, isSelected, onPoint }: RowProps)
     onPointerLeave={() => onPoint(null)}
   >
     <td className="max-w-0 pl-2.5">
-      <span className={`st max-w-full ${node.state === 'up' ? '' : STATE_INK[shownState(node)]}`}>
-        <Glyph name={shownState(node)} size={11} />
+      <span className={`st max-w-full ${node.status === 'up' ? '' : STATUS_INK[node.status]}`}>
+        <Glyph name={node.status} size={11} />
         <Link
           href={nodeHref(node.id)}
           prefetch={false}

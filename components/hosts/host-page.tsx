@@ -7,9 +7,8 @@ import { StopAnswer } from '#components/maintenance/answer.tsx';
 import { MaintenanceButton } from '#components/maintenance/begin.tsx';
 import { useStopAnswer } from '#components/maintenance/use-current.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
-import { SHOWN_STATES } from '#components/overview/counts.tsx';
 import { Limits } from '#components/risks/limits.tsx';
 import { NodeHost } from '#components/services/node-section.tsx';
 import { Lead } from '#components/shell/headline.tsx';
@@ -17,14 +16,13 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { SubjectName } from '#components/summary/sentences.tsx';
 import { TitleButton } from '#components/titles/title-button.tsx';
-import { useNameOf, useTranslations } from '#components/translations.tsx';
+import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
 import { placeOf } from '#lib/model/clusters/place.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
+import { countStatuses, ownStatusOf, statusRank, worstStatus } from '#lib/model/status.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
+import { nodesHeadline } from '#lib/status/summaries/node.ts';
 import { NO_SELECTION } from '#lib/view/selection.ts';
-
-const rankOf = (node: NodeRowDto): number => SHOWN_STATES.indexOf(shownState(node));
 
 const NodeTable = ({ nodes }: { nodes: readonly NodeRowDto[] }) => {
   const t = useTranslations();
@@ -34,7 +32,7 @@ const NodeTable = ({ nodes }: { nodes: readonly NodeRowDto[] }) => {
       {nodes.map((node) => (
         <tr key={node.id}>
           <td>
-            <StateMark state={shownState(node)} />
+            <StatusMark status={node.status} />
           </td>
           <td className="wrap">
             <SubjectName subject={{ kind: 'node', id: node.id, name: node.name }} isLink />
@@ -59,6 +57,7 @@ const NodeTable = ({ nodes }: { nodes: readonly NodeRowDto[] }) => {
 /** Everything that runs on a host, and whether it may stop. */
 export const HostPage = ({ host }: { host: string }) => {
   const t = useTranslations();
+  const translate = useTranslate();
   const { isPast } = useInstant();
   const { mayChange } = useRights();
   const snapshot = useSnapshot();
@@ -68,7 +67,7 @@ export const HostPage = ({ host }: { host: string }) => {
   // The server also knows the host under its other names.
   const nodes = [...snapshot.nodes.values()]
     .filter((node) => placeOf(node).host === host || answer?.data?.nodes.includes(node.id) === true)
-    .toSorted((a, b) => rankOf(a) - rankOf(b) || compareNaturally(a.name, b.name));
+    .toSorted((a, b) => statusRank(a.status) - statusRank(b.status) || compareNaturally(a.name, b.name));
   const [worst] = nodes;
   if (worst === undefined)
     return !hasNodes(snapshot) || (answer !== null && (answer.data ?? answer.error) === undefined) ? (
@@ -77,14 +76,14 @@ export const HostPage = ({ host }: { host: string }) => {
       <Lead glyph="unknown" headline={t('hosts.unknown', { host })} />
     );
   const { zone, rack } = placeOf(worst);
-  const up = nodes.filter(({ state }) => state === 'up').length;
+  const { title } = nodesHeadline(countStatuses(nodes), host);
   return (
     <>
       <SubjectLead
         about={{ host: placeOf(worst).host ?? host }}
-        mark={shownState(worst)}
+        mark={worstStatus(nodes.map(ownStatusOf))}
         keepsHeadline
-        headline={t('hosts.headline', { host, up, count: nodes.length })}
+        headline={translate(title)}
         lede={
           <p className="lede col-start-2 mt-1">{[hasTitle && host, zone, rack].filter(Boolean).join(', ')}</p>
         }

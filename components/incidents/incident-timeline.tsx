@@ -12,7 +12,6 @@ import type { Ms } from '#lib/model/time.ts';
 import type { TimelineDto } from '#lib/status/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
-import { NO_LEADER, writeBands } from '#lib/view/write-bands.ts';
 import type { NameOf } from '#lib/model/titles.ts';
 
 const MAX_LANES = 5;
@@ -20,10 +19,11 @@ const SECTIONS = ['incidents.writes', 'incidents.roles', 'alerts.title'] as cons
 /** A color means something else in each section. */
 const LEGENDS = {
   'incidents.writes': [
-    ['up', 'incidents.writes-work'],
-    [NO_LEADER, 'ui.no-leader'],
-    ['suspect', 'incidents.some-writes-fail'],
-    ['down', 'incidents.writes-fail'],
+    ['expected', 'incidents.writes-work'],
+    ['doubtful', 'incidents.writes-doubtful'],
+    ['partly', 'incidents.some-writes-fail'],
+    ['failing', 'incidents.writes-fail'],
+    ['unknown', 'ui.state.unknown'],
   ],
   'incidents.roles': [
     ['leader', 'ui.role.leader'],
@@ -46,14 +46,14 @@ export interface Period {
 
 const iso = (at: Ms): string => new Date(at).toISOString();
 
-/** The levels and alerts of all clusters, and the members of one. */
+/** The writes and alerts of all clusters, and the members of one. */
 const readLanes = async (
   { from, to }: Period,
   cluster: string | undefined,
 ): Promise<TimelineDto['lanes']> => {
   const period = { from: iso(from), to: iso(to) };
   const parts = await Promise.all([
-    getJson(address('/api/timeline', { ...period, kinds: ['level', 'alert'] })),
+    getJson(address('/api/timeline', { ...period, kinds: ['writes', 'alert'] })),
     cluster === undefined
       ? null
       : getJson(address('/api/timeline', { ...period, cluster, kinds: ['role', 'state'] })),
@@ -63,7 +63,7 @@ const readLanes = async (
 
 const sectionsOf = (
   lanes: TimelineDto['lanes'],
-  { summary, clusters, alerts, nodes, history, isHistoryCut }: IncidentPageDto,
+  { summary, clusters, alerts, nodes }: IncidentPageDto,
   nameOf: NameOf,
 ) => {
   const byKey = new Map(lanes.map(({ kind, subject, segments }) => [`${kind} ${subject}`, segments]));
@@ -85,15 +85,10 @@ const sectionsOf = (
         }
       : [];
   });
-  const eventsOf = (id: string): IncidentPageDto['history'] => {
-    const own = history.filter(({ cluster }) => cluster === id);
-    // The election after the last loss may be in the part that is missing.
-    return isHistoryCut ? own.slice(0, own.findLastIndex(({ kind }) => kind === 'leader.elected') + 1) : own;
-  };
   return {
     'incidents.writes': [...ids].map((id) => ({
       name: nameOf('cluster', id),
-      bands: writeBands(of('level', id), eventsOf(id)),
+      bands: of('writes', id).map((each) => bandOf(each, each.value)),
     })),
     'incidents.roles': members.length > MAX_LANES ? members.filter(({ isNews }) => isNews) : members,
     'alerts.title': [...Map.groupBy(alerts, ({ rule }) => rule)].map(([name, own]) => ({

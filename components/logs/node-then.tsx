@@ -1,11 +1,10 @@
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import { ApiError } from '#lib/view/client/http.ts';
 import { phiText } from '#lib/view/format/number.ts';
@@ -38,7 +37,7 @@ export const NodeThen = ({ node, at }: { node: string; at: string }) => {
         )}
         {data !== undefined && (
           <>
-            <StateMark state={shownState(data)} />
+            <StatusMark status={data.status} />
             <span className="text-ink-2">φ {phiText(data.suspicion.phi)}</span>
             {data.clusters.map(({ id, role }) => (
               <span key={id} className="text-ink-2">

@@ -1,5 +1,4 @@
-import type { Level } from '#lib/model/clusters/node.ts';
-import type { ShownState } from '#lib/model/clusters/shown.ts';
+import type { Status } from '#lib/model/status.ts';
 
 export type GlyphName =
   | 'up'
@@ -152,20 +151,20 @@ const COLOURS: Readonly<Record<GlyphName, string>> = {
 };
 
 interface GlyphProps {
-  readonly name: GlyphName;
+  readonly name: GlyphName | Status;
   readonly size?: number;
 }
 
 export const Glyph = ({ name, size = 12, ...place }: GlyphProps & { x?: number; y?: number }) => (
   <svg
-    className={`inline-block flex-none ${COLOURS[name]}`}
+    className={`inline-block flex-none ${COLOURS[glyphOfMark(name)]}`}
     width={size}
     height={size}
     viewBox="0 0 12 12"
     aria-hidden="true"
     {...place}
   >
-    {SHAPES[name]}
+    {SHAPES[glyphOfMark(name)]}
   </svg>
 );
 
@@ -176,7 +175,7 @@ export const Marked = ({
   word,
   children,
 }: {
-  glyph: GlyphName;
+  glyph: GlyphName | Status;
   ink: string;
   word: string;
   children?: React.ReactNode;
@@ -193,30 +192,24 @@ export const GlyphAt = ({ x, y, size = 12, ...glyph }: GlyphProps & { x: number;
   <Glyph {...glyph} size={size} x={x - size / 2} y={y - size / 2} />
 );
 
-export const LEVEL_GLYPH: Readonly<Record<Level, GlyphName>> = {
-  healthy: 'up',
-  degraded: 'degraded',
-  'at-risk': 'suspect',
-  lost: 'down',
-  unknown: 'unknown',
-};
+const GLYPH_OF_LEVEL = { healthy: 'up', 'at-risk': 'suspect', 'partly-lost': 'down', lost: 'down' } as const;
+const isLevel = (mark: string): mark is keyof typeof GLYPH_OF_LEVEL => Object.hasOwn(GLYPH_OF_LEVEL, mark);
 
-const isLevel = (mark: string): mark is Level => Object.hasOwn(LEVEL_GLYPH, mark);
-export const glyphOfMark = (mark: Level | GlyphName): GlyphName => (isLevel(mark) ? LEVEL_GLYPH[mark] : mark);
+export const glyphOfMark = (mark: Status | GlyphName): GlyphName =>
+  isLevel(mark) ? GLYPH_OF_LEVEL[mark] : mark;
 
-export const LEVEL_INK: Readonly<Record<Level, string>> = {
-  healthy: 'text-ok-ink',
-  degraded: 'text-suspect-ink',
-  'at-risk': 'text-suspect-ink',
+export const STATUS_INK: Readonly<Record<Status, string>> = {
   lost: 'text-down-ink',
-  unknown: 'text-unknown-ink',
-};
-export const STATE_INK: Readonly<Record<ShownState, string>> = {
-  up: 'text-ok-ink',
-  suspect: 'text-suspect-ink',
-  degraded: 'text-suspect-ink',
   down: 'text-down-ink',
-  unknown: 'text-unknown-ink',
+  'partly-lost': 'text-down-ink',
+  'cut-off': 'text-down-ink',
+  critical: 'text-down-ink',
+  'at-risk': 'text-suspect-ink',
+  suspect: 'text-suspect-ink',
   recovering: 'text-ok-ink',
+  degraded: 'text-suspect-ink',
+  unknown: 'text-unknown-ink',
   maintenance: 'text-maint',
+  healthy: 'text-ok-ink',
+  up: 'text-ok-ink',
 };

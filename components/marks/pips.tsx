@@ -1,26 +1,18 @@
 import { useTranslations } from '#components/translations.tsx';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { Glyph } from './glyphs.tsx';
 
-const ORDER = [
-  'up',
-  'degraded',
-  'recovering',
-  'suspect',
-  'unknown',
-  'maintenance',
-  'cut-off',
-  'down',
-] as const;
+const ORDER = ['up', 'recovering', 'suspect', 'unknown', 'maintenance', 'cut-off', 'down'] as const;
 const MAX_DRAWN = 9;
 
-/** A voter in maintenance counts for as long as it runs. */
+/** The marks say whether a vote counts, which it does for as long as the voter runs, whatever its alerts. */
 const markOf = (voter: ClusterDto['summary']['voters'][number]): (typeof ORDER)[number] => {
   if (voter.isCutOff) return 'cut-off';
-  return voter.state === 'up' || voter.state === 'recovering' ? voter.state : shownState(voter);
+  return voter.isMaintained === true && voter.state !== 'up' && voter.state !== 'recovering'
+    ? 'maintenance'
+    : voter.state;
 };
 
 /** One glyph per voter, those that count first, with a bar where the majority is reached. */

@@ -1,19 +1,14 @@
 import { useTranslations } from '#components/translations.tsx';
-import type { Level, NodeFlag } from '#lib/model/clusters/node.ts';
-import type { ShownState } from '#lib/model/clusters/shown.ts';
+import type { NodeFlag } from '#lib/model/clusters/node.ts';
+import { STATUS_WORD, STATUSES } from '#lib/model/status.ts';
+import type { Status, StatusCounts } from '#lib/model/status.ts';
 
-import { Glyph, LEVEL_GLYPH, LEVEL_INK, Marked, STATE_INK } from './glyphs.tsx';
+import { Glyph, Marked, STATUS_INK } from './glyphs.tsx';
 import type { GlyphName } from './glyphs.tsx';
 
-export const LevelMark = ({ level }: { level: Level }) => {
-  const t = useTranslations();
-  return <Marked glyph={LEVEL_GLYPH[level]} ink={LEVEL_INK[level]} word={t(`ui.level.${level}`)} />;
-};
-
-export const StateMark = ({ state }: { state: ShownState }) => {
-  const t = useTranslations();
-  return <Marked glyph={state} ink={STATE_INK[state]} word={t(`ui.state.${state}`)} />;
-};
+export const StatusMark = ({ status }: { status: Status }) => (
+  <Marked glyph={status} ink={STATUS_INK[status]} word={useTranslations()(STATUS_WORD[status])} />
+);
 
 /** Tags behind the name of a node, such as "restarted". Its state shows maintenance and degraded; flapping is unstable. */
 export const Flags = ({ flags }: { flags: readonly NodeFlag[] }) => {
@@ -35,7 +30,7 @@ export const Count = ({
   count,
   size = 11,
 }: {
-  glyph: GlyphName;
+  glyph: GlyphName | Status;
   ink: string;
   word: string;
   count: number | null;
@@ -48,6 +43,18 @@ export const Count = ({
   </span>
 );
 
-export const StateCount = ({ state, count }: { state: ShownState; count: number | null }) => (
-  <Count glyph={state} ink={STATE_INK[state]} word={useTranslations()(`ui.state.${state}`)} count={count} />
+export const StatusCount = ({ status, count }: { status: Status; count: number | null }) => (
+  <Count
+    glyph={status}
+    ink={STATUS_INK[status]}
+    word={useTranslations()(STATUS_WORD[status])}
+    count={count}
+  />
 );
+
+/** The counts that aren't zero, the worst first. */
+export const StatusCountList = ({ counts }: { counts: StatusCounts }) =>
+  STATUSES.map((status) => {
+    const count = counts[status] ?? 0;
+    return count > 0 && <StatusCount key={status} {...{ status, count }} />;
+  });

@@ -5,7 +5,7 @@ import { useRef, useState } from 'react';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { Flags, StateMark } from '#components/marks/state.tsx';
+import { Flags, StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useHostNames } from '#components/services/use-host-names.ts';
 import { Headline } from '#components/shell/headline.tsx';
@@ -18,11 +18,11 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { SuspicionExplanation } from '#components/suspicion/explanation.tsx';
 import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useNameOf, useTranslate, useTranslations } from '#components/translations.tsx';
-import { shownState, STATE_RANK } from '#lib/model/clusters/shown.ts';
+import { countStatuses, STATUS_WORD, statusRank } from '#lib/model/status.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
-import { nodesTitle } from '#lib/status/summaries/node.ts';
+import { isDated, nodesHeadline } from '#lib/status/summaries/node.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
 const PAGE = 50;
@@ -44,27 +44,24 @@ export const NodeList = () => {
   useEarlyText(field, word, setWord);
   const all: NodeRowDto[] = [...nodes.values()];
   const found = all
-    .filter(({ id, name, title = name, labels, state, flags, clusters }) =>
+    .filter(({ id, name, title = name, labels, status, clusters }) =>
       matchesAll(word, [
         name,
         title,
         checks.get(id)?.url ?? '',
-        t(`ui.state.${shownState({ state, flags })}`),
+        t(STATUS_WORD[status]),
         ...clusters.flatMap((each) => [each.id, nameOf('cluster', each.id)]),
         ...Object.entries(labels).flatMap(([label, value]) => [`${label} ${value}`, `${label}="${value}"`]),
       ]),
     )
     .toSorted(
       (a, b) =>
-        STATE_RANK[shownState(a)] - STATE_RANK[shownState(b)] ||
-        compareNaturally(a.title ?? a.name, b.title ?? b.name),
+        statusRank(a.status) - statusRank(b.status) || compareNaturally(a.title ?? a.name, b.title ?? b.name),
     );
   if (!hasNodes(snapshot)) return <div className="skeleton h-96" aria-label={t('ui.loading')} />;
   return (
     <>
-      <Headline>
-        {translate(nodesTitle(all.filter((node) => node.state === 'up').length, all.length))}
-      </Headline>
+      <Headline>{translate(nodesHeadline(countStatuses(all)).title)}</Headline>
       <div className="my-4 flex flex-wrap items-center gap-3">
         <input
           className="select w-64"
@@ -94,7 +91,7 @@ export const NodeList = () => {
         {found.slice(0, shown).map((node) => (
           <tr key={node.id} data-node={node.id}>
             <td>
-              <StateMark state={shownState(node)} />
+              <StatusMark status={node.status} />
             </td>
             <td className="wrap">
               <Link href={nodeHref(node.id)} prefetch={false} className="font-strong">
@@ -118,7 +115,7 @@ export const NodeList = () => {
                 .filter(Boolean)
                 .join(', ')}
             </td>
-            <td className="wide num text-ink-2">{shownState(node) !== 'degraded' && since(node.since)}</td>
+            <td className="wide num text-ink-2">{isDated(node) && since(node.since)}</td>
           </tr>
         ))}
       </Table>

@@ -2,7 +2,7 @@ import { CheckFacts } from '#components/checks/check-facts.tsx';
 import { Fact } from '#components/marks/fact.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { Flags, StateMark } from '#components/marks/state.tsx';
+import { Flags, StatusMark } from '#components/marks/state.tsx';
 import { Limits } from '#components/risks/limits.tsx';
 import { clusterHref, hostHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -17,6 +17,7 @@ import { isMaintained } from '#lib/model/clusters/node.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
+import { isDated } from '#lib/status/summaries/node.ts';
 
 import { Availability } from './availability.tsx';
 import { HeardBy } from './heard-by.tsx';
@@ -54,10 +55,10 @@ const Facts = ({ node, check }: { node: NodeDto; check: string | undefined }) =>
         </Fact>
       )}
       <Fact label={t('ui.state')}>
-        <StateMark state={shownState(node)} />{' '}
+        <StatusMark status={node.status} />{' '}
         <span className="text-ink-3">
           {isMaintained(node) && `${t(`ui.state.${node.state}`)}, `}
-          {shownState(node) !== 'degraded' && since(node.since)}
+          {isDated(node) && since(node.since)}
         </span>
         <Flags flags={node.flags} />
       </Fact>

@@ -1,13 +1,12 @@
 import { useState } from 'react';
 
-import { CriticalMark } from '#components/alerts/marks.tsx';
 import { useCritical } from '#components/alerts/use-critical.ts';
 import { useValues } from '#components/explore/use-answers.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { Expiry } from '#components/node/availability.tsx';
 import { checkHref, nodeHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -17,12 +16,10 @@ import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { uptimeOf } from '#lib/model/clusters/uptime.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
-import { hasNews, worstFirst } from '#lib/status/summaries/clusters.ts';
-import { isCritical } from '#lib/status/summaries/critical.ts';
+import { standsOut, worstFirst } from '#lib/status/summaries/clusters.ts';
 import { spanOrUnknown } from '#lib/view/format/time.ts';
 
 import { LevelHistory, useLevelLog } from './level-history.tsx';
@@ -82,9 +79,7 @@ export const CheckTable = ({
       .flatMap((node) => node.clusters.map(({ id }) => [id, node] as const)),
   );
   const critical = useCritical();
-  const shown = worstFirst(checks, critical).filter(
-    (check, i) => isWhole || i < SHOWN || hasNews(check) || isCritical(check, critical),
-  );
+  const shown = worstFirst(checks).filter((check, i) => isWhole || i < SHOWN || standsOut(check));
   const uptimeText = (id: string): string => {
     const segments = log?.timeline.lanes.find(({ subject }) => subject === id)?.segments ?? [];
     const { share } = uptimeOf(
@@ -105,11 +100,7 @@ export const CheckTable = ({
           return (
             <li key={id} data-check={id} className={ROW}>
               <span className="w-23">
-                {isCritical(check, critical) ? (
-                  <CriticalMark />
-                ) : (
-                  node && <StateMark state={shownState(node)} />
-                )}
+                <StatusMark status={check.status} />
               </span>
               <span className="min-w-0 grow basis-48 wrap-anywhere">
                 <CheckName id={id} node={node} />

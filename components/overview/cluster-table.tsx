@@ -1,7 +1,6 @@
 import { useState } from 'react';
 
-import { AlertCount, CriticalMark } from '#components/alerts/marks.tsx';
-import { useCritical } from '#components/alerts/use-critical.ts';
+import { AlertCount } from '#components/alerts/marks.tsx';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
@@ -10,7 +9,7 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { NoLeader } from '#components/marks/no-leader.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
 import { Name, ShortName, useShortNames } from '#components/marks/short-name.tsx';
-import { LevelMark, StateCount } from '#components/marks/state.tsx';
+import { StatusCountList, StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { TermText } from '#components/marks/term.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
@@ -22,14 +21,11 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { Sentences } from '#components/summary/sentences.tsx';
 import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
-import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import { hasNews } from '#lib/status/summaries/clusters.ts';
-import { isCritical } from '#lib/status/summaries/critical.ts';
+import { hasNews, standsOut } from '#lib/status/summaries/clusters.ts';
 import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
-import { SHOWN_STATES } from './counts.tsx';
 import { LevelHistory, useLevelLog } from './level-history.tsx';
 
 /** Further healthy clusters are folded away, so that the topology and the timeline stay on the first screen. */
@@ -40,8 +36,6 @@ interface RowProps {
   readonly log: Log | undefined;
   /** Whether the headline is about this cluster. */
   readonly isFirst: boolean;
-  /** It is healthy, but something of it is critical. */
-  readonly isMarked: boolean;
 }
 
 /** Beside its term and tenure. */
@@ -121,16 +115,18 @@ const Why = ({ cluster: { id, verdict } }: Pick<RowProps, 'cluster'>) => {
   );
 };
 
-const Row = ({ cluster, log, isFirst, isMarked, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
+const Row = ({ cluster, log, isFirst, hasConsensus }: RowProps & { hasConsensus: boolean }) => {
   const t = useTranslations();
-  const { summary, quorum, verdict } = cluster;
+  const { summary, quorum } = cluster;
   const isSaid = isFirst && summary.nodes.suspect === 0;
   const hasWhy = hasNews(cluster) && !isSaid;
   const firing = (['critical', 'warning'] as const).filter((word) => summary.firing[word] > 0);
   return (
     <>
       <tr className={hasWhy ? 'has-why' : ''} data-cluster={cluster.id}>
-        <td>{isMarked ? <CriticalMark /> : <LevelMark level={verdict.level} />}</td>
+        <td>
+          <StatusMark status={cluster.status} />
+        </td>
         <td className="wrap py-1">
           <Link href={clusterHref(cluster.id)} className="mr-1 font-head">
             <Name kind="cluster" id={cluster.id} />
@@ -156,9 +152,7 @@ const Row = ({ cluster, log, isFirst, isMarked, hasConsensus }: RowProps & { has
         )}
         <td>
           <span className="flex flex-wrap gap-x-3">
-            {SHOWN_STATES.filter((state) => shownCount(summary, state) > 0).map((state) => (
-              <StateCount key={state} state={state} count={shownCount(summary, state)} />
-            ))}
+            <StatusCountList counts={summary.statuses} />
           </span>
         </td>
         <td data-testid={`firing-${cluster.id}`}>
@@ -195,12 +189,12 @@ const Row = ({ cluster, log, isFirst, isMarked, hasConsensus }: RowProps & { has
 };
 
 /** A cluster on phones: two lines with the reason in between. The whole row links to the cluster's page. */
-const Phone = ({ cluster, log, isFirst, isMarked }: RowProps) => {
+const Phone = ({ cluster, log, isFirst }: RowProps) => {
   const t = useTranslations();
-  const { leader, quorum, summary, verdict } = cluster;
+  const { leader, quorum, summary } = cluster;
   return (
     <li className="relative grid grid-cols-[96px_minmax(0,1fr)_auto] items-center gap-x-2 gap-y-1 border-t border-line py-2.5">
-      {isMarked ? <CriticalMark /> : <LevelMark level={verdict.level} />}
+      <StatusMark status={cluster.status} />
       <span>
         <Link href={clusterHref(cluster.id)} className="font-head after:absolute after:inset-0">
           <Name kind="cluster" id={cluster.id} />
@@ -255,19 +249,15 @@ export const ClusterTable = ({
   const [isWhole, setWhole] = useState(false);
   const log = useLevelLog(clusters);
   const hasConsensus = clusters.some(({ quorum, leader }) => quorum !== null || leader !== null);
-  const besides = useCritical();
   const rows = clusters
     .filter((cluster, i) => {
       const { critical, warning } = cluster.summary.firing;
-      return (
-        isWhole || i < SHOWN || hasNews(cluster) || critical + warning > 0 || isCritical(cluster, besides)
-      );
+      return isWhole || i < SHOWN || standsOut(cluster) || critical + warning > 0;
     })
     .map((cluster) => ({
       cluster,
       log,
       isFirst: cluster === inHeadline,
-      isMarked: isCritical(cluster, besides),
     }));
   return (
     <div className="mb-5">

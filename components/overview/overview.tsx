@@ -5,7 +5,6 @@ import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
-import { useCritical } from '#components/alerts/use-critical.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
 import { ManualLinks } from '#components/help/manual-links.tsx';
 import { UnreadNotice } from '#components/kubernetes/unread-notice.tsx';
@@ -24,7 +23,7 @@ import { useSample } from '#components/shell/use-sample.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
-import { largestFleet, sizeOf, worstFirst } from '#lib/status/summaries/clusters.ts';
+import { largestFleet, sizeOf, worstFirst, worstVerdict } from '#lib/status/summaries/clusters.ts';
 
 import { ClusterTable } from './cluster-table.tsx';
 import { Totals } from './counts.tsx';
@@ -118,7 +117,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   );
   const services = useWorst(firstServices);
   const kinds = useKinds(services);
-  const sorted = worstFirst(kinds.clusters, useCritical());
+  const sorted = worstFirst(kinds.clusters);
   const [worst] = sorted;
   const isDrawn = worst !== undefined && !isFleet(sizeOf(worst));
   const fleet = isDrawn || worst === undefined ? largestFleet(clusters) : worst;
@@ -135,7 +134,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
         <FleetGrid clusters={sorted} rows={Math.min(MAX_ROWS, Math.max(affected, MIN_ROWS))} />
       ) : (
         !isFleetAlone &&
-        sorted.length > 0 && <ClusterTable clusters={sorted} inHeadline={worstFirst(clusters)[0]} />
+        sorted.length > 0 && <ClusterTable clusters={sorted} inHeadline={worstVerdict(clusters)} />
       )}
       {kinds.checks.length + paused.length > 0 && <CheckTable checks={kinds.checks} paused={paused} />}
     </>

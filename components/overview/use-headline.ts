@@ -1,7 +1,7 @@
 import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import type { Level } from '#lib/model/clusters/node.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import { clustersTitle, isLargeGroup, worstFirst } from '#lib/status/summaries/clusters.ts';
+import { clustersTitle, isLargeGroup, worstVerdict } from '#lib/status/summaries/clusters.ts';
 
 /**
  * One sentence about all clusters, and what to say besides; null: there are none.
@@ -14,7 +14,7 @@ export const useHeadline = (
   const t = useTranslations();
   const lang = useLang();
   const translate = useTranslate();
-  const [worst] = worstFirst(clusters);
+  const worst = worstVerdict(clusters);
   if (worst === undefined) return null;
   return {
     level: worst.verdict.level,

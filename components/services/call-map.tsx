@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 
 import { textWidth } from '#components/charts/text-width.ts';
 import { useWidth } from '#components/charts/use-width.ts';
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
@@ -11,7 +11,6 @@ import type { CallDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 import { percentText, valueText } from '#lib/view/format/number.ts';
 import { layoutCalls } from '#lib/view/topology/call-layout.ts';
 import type { PlacedCall } from '#lib/view/topology/call-layout.ts';
-import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { Replicas } from './replicas.tsx';
 
@@ -129,7 +128,7 @@ export const CallMap = ({
             const content = (
               <>
                 <span className="flex items-center gap-2 font-strong">
-                  <Glyph name={LEVEL_GLYPH[serviceLevel(workload, all)]} />
+                  <Glyph name={workload.status} />
                   <span className="truncate">
                     <ShortName name={workload.name} among={names} />
                   </span>

@@ -13,8 +13,8 @@ import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { CallDto } from '#lib/infrastructure/api/schema.ts';
 import { FAILING_SHARE } from '#lib/model/service.ts';
+import { ownStatusOf } from '#lib/model/status.ts';
 import { isOfService } from '#lib/status/summaries/incidents.ts';
-import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { CallsSection } from './calls-section.tsx';
 import { ServiceIncidentLead } from './incident-lead.tsx';
@@ -44,7 +44,7 @@ export const ServicePage = ({ id }: { id: string }) => {
         </Link>
       </>
     );
-  const level = serviceLevel(workload, data.calls);
+  const status = ownStatusOf(workload);
   const isOwnFailure = ({ to, isFailing }: CallDto): boolean => isFailing && to.id === id;
   const calls = data.calls.toSorted((a, b) => Number(isOwnFailure(b)) - Number(isOwnFailure(a)));
   const trouble = troubleText({ calls, workloads: [workload] }, 2);
@@ -68,10 +68,13 @@ export const ServicePage = ({ id }: { id: string }) => {
       ) : (
         <SubjectLead
           about={{ service: id }}
-          mark={trouble.headline !== null && level === 'healthy' ? 'degraded' : level}
+          mark={status}
           headline={
             trouble.headline ??
-            t(level === 'unknown' ? 'services.one-unknown' : 'services.one-well', { name })
+            t(
+              `services.one-${status === 'unknown' ? status : status === 'recovering' ? 'failed-lately' : 'well'}`,
+              { name },
+            )
           }
           lede={
             <div className="lede col-start-2 mt-1">

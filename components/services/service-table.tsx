@@ -1,10 +1,9 @@
-import { LevelMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { serviceHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { WorkloadDto } from '#lib/infrastructure/api/schema.ts';
-import { serviceLevel } from '#lib/view/topology/service-state.ts';
 
 import { KIND_NAMES, Replicas } from './replicas.tsx';
 
@@ -28,7 +27,7 @@ export const ServiceTable = ({ workloads }: { workloads: readonly WorkloadDto[] 
           workload.kind !== null && (
             <tr key={workload.id} data-workload={workload.id}>
               <td>
-                <LevelMark level={serviceLevel(workload, [])} />
+                <StatusMark status={workload.status} />
               </td>
               <td className="wrap">
                 <Link href={serviceHref(workload.id)} className="font-strong">

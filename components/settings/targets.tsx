@@ -8,7 +8,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { TableHead } from '#components/marks/table-head.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { DialogButton } from '#components/shell/dialog.tsx';
@@ -87,7 +87,7 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
           <Fragment key={`${target.scrapePool} ${target.scrapeUrl} ${JSON.stringify(target.labels)}`}>
             <tr className={target.lastError === '' ? '' : 'has-why'} data-target={addressOf(target)}>
               <td>
-                <StateMark state={HEALTH[target.health]} />
+                <StatusMark status={HEALTH[target.health]} />
               </td>
               <td>{target.scrapePool}</td>
               <td className="wrap font-mono text-12">
@@ -138,7 +138,7 @@ const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets']
           <Fragment key={`${target.job} ${target.node} ${target.url}`}>
             <tr className={target.lastError === null ? '' : 'has-why'}>
               <td>
-                <StateMark state={target.state} />
+                <StatusMark status={target.state} />
               </td>
               <td className="wrap">
                 <Name kind="node" id={target.node} />

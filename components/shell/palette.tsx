@@ -5,13 +5,14 @@ import { useSWRConfig } from 'swr';
 
 import { useRights } from '#components/accounts/rights.tsx';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { useBetween, useNameOf, useText, useTranslations } from '#components/translations.tsx';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import { address } from '#lib/view/api.ts';
 import type { SearchDto } from '#lib/status/search-schema.ts';
 import { withoutBasePath } from '#lib/model/base-path.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import { request } from '#lib/view/client/http.ts';
@@ -31,7 +32,7 @@ export interface Entry {
   readonly id: string;
   readonly text: string;
   readonly note?: string;
-  readonly glyph?: GlyphName;
+  readonly glyph?: GlyphName | Status;
   /** The key that does the same outside of the palette. */
   readonly keys?: string;
   /** @returns true if the palette stays open */
@@ -86,10 +87,10 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
       heading: t('ui.clusters'),
       entries: found.clusters
         .filter(({ id }) => checkIn(naming, id)?.url == null)
-        .map(({ id, verdict: { level } }) =>
+        .map(({ id, status }) =>
           hit(id, nameOf('cluster', id), clusterHref(id), {
-            glyph: LEVEL_GLYPH[level],
-            note: t(`ui.level.${level}`),
+            glyph: status,
+            note: t(STATUS_WORD[status]),
           }),
         ),
     },
@@ -98,7 +99,7 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
       entries: found.checks.map(({ id, url }) => {
         const node = nodes.get(checkIn(naming, id)?.node ?? '');
         return hit(id, nameOf('cluster', id), checkHref(id), {
-          glyph: node === undefined ? 'unknown' : shownState(node),
+          glyph: node?.status ?? 'unknown',
           note: url,
         });
       }),
@@ -107,9 +108,9 @@ const useHits = (found: SearchDto | undefined, go: (href: string) => void) => {
       heading: t('ui.nodes'),
       entries: found.nodes
         .filter(({ id }) => !found.checks.some((check) => check.id === checks.get(id)?.id))
-        .map(({ id, name, clusters, ...node }) =>
+        .map(({ id, name, clusters, status }) =>
           hit(id, nameOf('node', name), nodeHref(id), {
-            glyph: shownState(node),
+            glyph: status,
             note: clusters.map((each) => nameOf('cluster', each.id)).join(', '),
           }),
         ),

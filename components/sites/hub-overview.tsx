@@ -1,17 +1,17 @@
 import { SubjectLead } from '#components/alerts/subject-lead.tsx';
 import { useCritical } from '#components/alerts/use-critical.ts';
 import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { LEVELS_WORST_FIRST, Totals } from '#components/overview/counts.tsx';
+import { Totals } from '#components/overview/counts.tsx';
 import { useHeadline } from '#components/overview/use-headline.ts';
 import { useKinds } from '#components/overview/use-kinds.ts';
 import { Verdict } from '#components/overview/verdict.tsx';
 import { useTroubleText } from '#components/services/service-text.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useBetween, useTranslations } from '#components/translations.tsx';
-import type { Level } from '#lib/model/clusters/node.ts';
+import { statusRank } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
 import { NOTHING_CRITICAL } from '#lib/status/summaries/critical.ts';
-import { shownCounts } from '#lib/view/site-counts.ts';
 
 import { sumOf, useSiteText } from './marks.tsx';
 import { SiteItems } from './site-items.tsx';
@@ -24,7 +24,7 @@ type Own = Pick<React.ComponentProps<typeof Verdict>, 'clusters' | 'services'>;
 /** @param data absent: it couldn't be read */
 const useSitesHeadline = (
   data: SitesDto | undefined,
-): { level: Level; sentence: string; lede: string[]; isPlanned?: true } => {
+): { level: Status; sentence: string; lede: string[]; isPlanned?: true } => {
   const t = useTranslations();
   const textOf = useSiteText();
   if (data?.worst == null) return { level: 'unknown', sentence: t('sites.unread'), lede: [] };
@@ -44,7 +44,7 @@ const useSitesHeadline = (
     };
   const { critical } = counts.alerts;
   if (critical > 0)
-    return { level: 'degraded', sentence: t('sites.critical', { count: critical }), lede: [] };
+    return { level: 'critical', sentence: t('sites.critical', { count: critical }), lede: [] };
   if (counts.incidents > 0)
     return { level: 'degraded', sentence: t('sites.open', { count: counts.incidents }), lede: [] };
   if (worst.isPlanned === true) return { level: 'healthy', sentence, lede: [], isPlanned: true };
@@ -65,7 +65,7 @@ const HubVerdict = ({ data, clusters, services }: Own & { data: SitesDto | undef
     level === 'healthy'
       ? ofServices !== null ||
         clusters.some(({ verdict }) => verdict.level !== 'healthy' || verdict.diagnosis !== null)
-      : LEVELS_WORST_FIRST.indexOf(own?.level ?? 'healthy') <= LEVELS_WORST_FIRST.indexOf(level);
+      : statusRank(own?.level ?? 'healthy') <= statusRank(level);
   if ((own !== null && isOwnFirst) || (isCritical && level === 'healthy'))
     return <Verdict clusters={clusters} services={services} more={[sentence, ...lede].join(between)} />;
   const here = [isCritical && own?.level === 'healthy' ? [] : (own?.sentence ?? []), ofServices ?? []]
@@ -99,12 +99,7 @@ export const HubOverview = ({ children, ...own }: Own & { children: React.ReactN
         {isPast && <Verdict {...own} />}
         {!isPast &&
           (isLoading ? <div className="skeleton h-16 grow" /> : <HubVerdict data={data} {...own} />)}
-        {(isPast || data !== undefined) && (
-          <Totals
-            clusters={own.clusters}
-            ofSites={data && { ...data.counts, nodes: shownCounts(data.counts).nodes }}
-          />
-        )}
+        {(isPast || data !== undefined) && <Totals clusters={own.clusters} ofSites={data?.counts} />}
         {own.clusters.length > 0 && (
           <span className="wide">
             <EmbedButton panel="overview" />

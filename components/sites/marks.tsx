@@ -1,13 +1,8 @@
-import { LevelMark, StateMark } from '#components/marks/state.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { SiteRowDto } from '#lib/sites/api/schema.ts';
 
 export const sumOf = (counts: Readonly<Record<string, number>>): number =>
   Object.values(counts).reduce((sum, count) => sum + count, 0);
-
-/** The level of a site or of one of its clusters. */
-export const SiteLevel = ({ of: { level, isPlanned } }: { of: Pick<SiteRowDto, 'level' | 'isPlanned'> }) =>
-  isPlanned === true ? <StateMark state="maintenance" /> : <LevelMark level={level} />;
 
 /** A link to a page of a site, if the site has told its address. */
 export const SiteLink = ({ url, children }: { url: string | null; children: string }) =>

@@ -1,9 +1,10 @@
 import { AlertMark } from '#components/alerts/marks.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { SiteItemDto } from '#lib/sites/api/schema.ts';
 
-import { SiteLevel, SiteLink, wholeSeconds } from './marks.tsx';
+import { SiteLink, wholeSeconds } from './marks.tsx';
 
 /** Clusters, alerts or incidents of sites, each with the age of its state. */
 export const SiteItems = ({
@@ -27,7 +28,7 @@ export const SiteItems = ({
           <li key={i} className="flex items-start gap-x-3 border-b border-line py-1.5 @max-md:flex-wrap">
             <span className="flex w-24 shrink-0">
               {'level' in item ? (
-                <SiteLevel of={item} />
+                <StatusMark status={item.status} />
               ) : (
                 <AlertMark alert={{ state: 'firing', severity: item.severity }} />
               )}

@@ -2,10 +2,8 @@ import { useState } from 'react';
 
 import { AlertCount } from '#components/alerts/marks.tsx';
 import { Button } from '#components/marks/button.tsx';
-import { LEVEL_GLYPH, LEVEL_INK } from '#components/marks/glyphs.tsx';
-import { Count, StateCount } from '#components/marks/state.tsx';
+import { StatusCountList, StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
-import { LEVELS_WORST_FIRST, STATES_WORST_FIRST } from '#components/overview/counts.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { useRead } from '#components/shell/read.ts';
@@ -14,7 +12,7 @@ import type { SiteRowDto } from '#lib/sites/api/schema.ts';
 import { address } from '#lib/view/api.ts';
 import { shownCounts } from '#lib/view/site-counts.ts';
 
-import { Age, SiteLevel, SiteLink, useSiteText } from './marks.tsx';
+import { Age, SiteLink, useSiteText } from './marks.tsx';
 import { SiteItems } from './site-items.tsx';
 import { REFRESH_MS } from './use-sites.ts';
 
@@ -56,12 +54,12 @@ const Row = ({ site, onOpen }: { site: SiteRowDto; onOpen: () => void }) => {
   return (
     <tr data-site={name}>
       <td className="wide">
-        <SiteLevel of={site} />
+        <StatusMark status={site.status} />
       </td>
       <td className="wrap lg:w-1/2 py-1.5!">
         <span className="phone text-ink-2">
           <span className="flex justify-between gap-3">
-            <SiteLevel of={site} /> <Age ms={ageMs} />
+            <StatusMark status={site.status} /> <Age ms={ageMs} />
           </span>
         </span>
         <b className="mr-2 font-strong">
@@ -70,22 +68,10 @@ const Row = ({ site, onOpen }: { site: SiteRowDto; onOpen: () => void }) => {
         <span className="text-ink-2">{textOf(site)}</span>
       </td>
       <Counts>
-        {LEVELS_WORST_FIRST.filter((each) => clusters[each] > 0).map((each) => (
-          <Count
-            key={each}
-            glyph={LEVEL_GLYPH[each]}
-            ink={LEVEL_INK[each]}
-            word={t(`ui.level.${each}`)}
-            count={clusters[each]}
-          />
-        ))}
-        {clusters.maintenance > 0 && <StateCount state="maintenance" count={clusters.maintenance} />}
+        <StatusCountList counts={clusters} />
       </Counts>
       <Counts>
-        {STATES_WORST_FIRST.filter((each) => nodes[each] > 0).map((each) => (
-          <StateCount key={each} state={each} count={nodes[each]} />
-        ))}
-        {nodes.maintenance > 0 && <StateCount state="maintenance" count={nodes.maintenance} />}
+        <StatusCountList counts={nodes} />
       </Counts>
       <Counts>
         {(['critical', 'warning'] as const).map((word) => (

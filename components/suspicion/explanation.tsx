@@ -1,6 +1,6 @@
 import { useState } from 'react';
 
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
@@ -34,7 +34,7 @@ export const SuspicionExplanation = ({ className = '' }: { className?: string })
           {EXAMPLES.map((example) => (
             <li key={example.state}>
               <span className="mb-1 flex items-center justify-between">
-                <StateMark state={example.state} />
+                <StatusMark status={example.state} />
                 <SuspicionTrack suspicion={example} className="h-1.5 w-40" />
               </span>
               <p className="text-ink-2">{t(`suspicion.how.${example.state}`)}</p>

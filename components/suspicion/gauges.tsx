@@ -1,4 +1,4 @@
-import { STATE_INK } from '#components/marks/glyphs.tsx';
+import { STATUS_INK } from '#components/marks/glyphs.tsx';
 import { useLang, useTranslate, useTranslations } from '#components/translations.tsx';
 import { writeSpan } from '#lib/messages/duration.ts';
 import type { ShownState } from '#lib/model/clusters/shown.ts';
@@ -76,7 +76,7 @@ export const SuspicionBar = ({ suspicion }: { suspicion: Suspicion }) => {
       data-suspicion={state}
     >
       <SuspicionTrack suspicion={suspicion} className="h-1.5 w-24" />
-      <span className={`text-12 whitespace-nowrap ${state === 'up' ? 'text-ink-3' : STATE_INK[state]}`}>
+      <span className={`text-12 whitespace-nowrap ${state === 'up' ? 'text-ink-3' : STATUS_INK[state]}`}>
         {useTranslate()(text)}
       </span>
     </span>
@@ -98,7 +98,7 @@ export const SuspicionScale = ({ node, detail }: { node: NodeRowDto; detail: Nod
   );
   return (
     <div data-testid="suspicion-scale" data-suspicion={state}>
-      <p className={`mb-2.5 text-18 font-head ${STATE_INK[state]}`}>{useTranslate()(text)}</p>
+      <p className={`mb-2.5 text-18 font-head ${STATUS_INK[state]}`}>{useTranslate()(text)}</p>
       <div className="relative">
         <SuspicionTrack suspicion={suspicion} className="h-4 !rounded-1" />
         {Object.values(MARKS).map((mark) => (

@@ -1,21 +1,18 @@
-import { Glyph, LEVEL_GLYPH } from '#components/marks/glyphs.tsx';
+import { Glyph } from '#components/marks/glyphs.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
 import { clusterHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
-import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { STATUS_WORD } from '#lib/model/status.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { sizeOf } from '#lib/status/summaries/clusters.ts';
-import { isCritical } from '#lib/status/summaries/critical.ts';
-import { writesOf } from '#lib/status/summaries/writes.ts';
 
 /** A cluster beside its map: its name, whether writes work, and its failure tolerance. */
 export const ClusterLabel = ({ cluster }: { cluster: ClusterRowDto }) => {
   const t = useTranslations();
-  const { id, system, verdict, quorum, summary, writeMs = 0, dependsOn } = cluster;
-  const writes = writesOf(cluster, useSnapshot().nodes);
+  const { id, system, status, verdict, quorum, summary, writes, writeMs = 0, dependsOn } = cluster;
   const notes = [
     quorum === null ? t('map.nodes', { count: sizeOf(cluster) }) : system,
     writes === null || writes === 'expected'
@@ -25,15 +22,12 @@ export const ClusterLabel = ({ cluster }: { cluster: ClusterRowDto }) => {
   ];
   return (
     <div className="grid grid-cols-[20px_minmax(0,1fr)] content-center items-baseline gap-y-1 py-2 pr-4">
-      <Glyph name={isCritical(cluster) ? 'critical' : LEVEL_GLYPH[verdict.level]} size={13} />
+      <Glyph name={status} size={13} />
       <h2 className="relative text-14 font-head normal-nums">
         <Link href={clusterHref(id)} prefetch={false} className="hover:underline">
           <Name kind="cluster" id={id} />
         </Link>
-        <span className="sr-only">
-          {' '}
-          {t(isCritical(cluster) ? 'alerts.critical' : `ui.level.${verdict.level}`)}
-        </span>
+        <span className="sr-only"> {t(STATUS_WORD[status])}</span>
       </h2>
       <div className="col-start-2 flex flex-wrap items-center gap-x-3 gap-y-1 text-12 text-ink-3">
         <p className={`w-full ${writes === 'failing' ? 'text-down-ink' : ''}`}>{notes.flat().join(' · ')}</p>

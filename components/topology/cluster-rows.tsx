@@ -86,8 +86,7 @@ const Honeycomb = ({ cluster: { id, name }, selected, onSelect }: Selecting & { 
 };
 
 /** Its map has the sides of a partition as frames, which mustn't stand below the names of places. */
-const isSplit = ({ summary }: ClusterRowDto): boolean =>
-  summary.voters.some(({ isCutOff, state }) => isCutOff && state === 'up');
+const isSplit = ({ sides }: ClusterRowDto): boolean => sides.length > 0;
 
 /** A map for each cluster. Those that run in the same zones, racks or hosts share their columns. */
 export const ClusterRows = ({

@@ -1,7 +1,6 @@
 import { naturally } from '#lib/model/strings/natural.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import { hasNews, isCheck, worstFirst } from '#lib/status/summaries/clusters.ts';
-import { isCritical } from '#lib/status/summaries/critical.ts';
+import { isCheck, standsOut, worstFirst } from '#lib/status/summaries/clusters.ts';
 
 /** Each drawn cluster is read on its own, and takes a fifth of a screen. */
 const MAX_DRAWN = 8;
@@ -16,6 +15,6 @@ export const drawnClusters = (all: readonly ClusterRowDto[]): ClusterRowDto[] =>
     );
   const areFew = all.filter((cluster) => !isCheck(cluster)).length <= MAX_DRAWN;
   return worstFirst(all)
-    .filter((cluster) => hasNews(cluster) || isCritical(cluster) || (areFew && !isCheck(cluster)))
+    .filter((cluster) => standsOut(cluster) || (areFew && !isCheck(cluster)))
     .slice(0, MAX_DRAWN);
 };

@@ -1,8 +1,10 @@
-import { GlyphAt, STATE_INK } from '#components/marks/glyphs.tsx';
+import { GlyphAt, STATUS_INK } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { SuspicionRing } from '#components/suspicion/gauges.tsx';
 import { useTranslate, useTranslations } from '#components/translations.tsx';
 import { shownState } from '#lib/model/clusters/shown.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 import type { ClusterDto, NodeRowDto } from '#lib/status/schema.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import type { Suspicion } from '#lib/status/summaries/suspicion.ts';
@@ -24,17 +26,14 @@ const ALIGNMENT: Readonly<Record<PlacedNode['labelAt'], string>> = {
   right: 'text-left',
 };
 
-const isCutOff = ({ cluster, member }: Subject): boolean =>
-  cluster.summary.voters.some((voter) => voter.node === member.node && voter.isCutOff);
-
 /** Whether it says that it leads, without being the agreed leader. */
 const onlyClaims = ({ cluster: { leader }, member }: Subject): boolean =>
   member.role === 'leader' && leader !== null && (leader.state !== 'one' || leader.node !== member.node);
 
-const glyphOf = (subject: Subject): GlyphName => {
+const glyphOf = (subject: Subject): GlyphName | Status => {
   const { member } = subject;
   if (member.role === 'leader' && member.state !== 'down') return onlyClaims(subject) ? 'claim' : 'leader';
-  return isCutOff(subject) && member.isMaintained !== true ? 'cut-off' : shownState(member);
+  return member.status;
 };
 
 type Line = readonly [text: string, ink?: string];
@@ -46,9 +45,9 @@ const useStatus = ({ cluster, member, row }: Subject): Line => {
   const state = shownState(member);
   if (state === 'down' && row !== undefined) {
     const forMs = Math.max(1000, wholeSeconds(Date.parse(cluster.at) - Date.parse(row.since)));
-    return [t('map.down-for', { forMs: forMs < 60_000 ? forMs : forMs - (forMs % 60_000) }), STATE_INK.down];
+    return [t('map.down-for', { forMs: forMs < 60_000 ? forMs : forMs - (forMs % 60_000) }), STATUS_INK.down];
   }
-  if (state !== 'up') return [t(`ui.state.${state}`), STATE_INK[state]];
+  if (state !== 'up') return [t(`ui.state.${state}`), STATUS_INK[state]];
   if (cluster.leader === null && nativeRole !== null) return [nativeRole];
   return [t(role === 'peer' ? 'ui.state.up' : `ui.role.${role}`), role === 'leader' ? 'text-ink' : ''];
 };
@@ -58,15 +57,15 @@ const useTrouble = (subject: Subject, suspicion: Suspicion | undefined): Line | 
   const t = useTranslations();
   const translate = useTranslate();
   const { cluster, member, row } = subject;
-  const { state, lag, agrees, isLagging } = member;
+  const { state, status, lag, agrees, isLagging } = member;
   if (member.isMaintained === true || state === 'down') return null;
-  if (row?.flags.includes('withheld') === true) return [t('map.withheld'), STATE_INK.suspect];
-  if (suspicion?.state === 'suspect') return [translate(suspicion.text), STATE_INK.suspect];
-  if (isCutOff(subject)) return [t('map.cut-off'), STATE_INK.down];
-  if (onlyClaims(subject)) return [t('map.claims'), STATE_INK.suspect];
-  if (agrees === false) return [t('map.disagrees'), STATE_INK.suspect];
+  if (row?.flags.includes('withheld') === true) return [t('map.withheld'), STATUS_INK.suspect];
+  if (suspicion?.state === 'suspect') return [translate(suspicion.text), STATUS_INK.suspect];
+  if (status === 'cut-off' || status === 'critical') return [t(STATUS_WORD[status]), STATUS_INK[status]];
+  if (onlyClaims(subject)) return [t('map.claims'), STATUS_INK.suspect];
+  if (agrees === false) return [t('map.disagrees'), STATUS_INK.suspect];
   if (isLagging !== true || lag === null) return null;
-  return [t('map.behind', { amount: lagText(cluster, lag) }), STATE_INK.suspect];
+  return [t('map.behind', { amount: lagText(cluster, lag) }), STATUS_INK.suspect];
 };
 
 /** How far a member is behind, in the unit of its cluster's log. */
@@ -132,7 +131,7 @@ export const MapMember = ({
   const disc = { x: place.x - radius, y: place.y - radius, width: 2 * radius, height: 2 * radius };
   const facts = new Set([
     row?.title ?? row?.name ?? member.node,
-    t(`ui.state.${member.state}`),
+    t(STATUS_WORD[member.status]),
     status,
     note,
     extra,

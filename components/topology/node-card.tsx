@@ -1,7 +1,7 @@
 import { StopAnswer } from '#components/maintenance/answer.tsx';
 import { useStopAnswer } from '#components/maintenance/use-current.ts';
 import { SideCard } from '#components/marks/side-card.tsx';
-import { StateMark } from '#components/marks/state.tsx';
+import { StatusMark } from '#components/marks/state.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
@@ -9,7 +9,6 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { placeOf } from '#lib/model/clusters/place.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 import { NO_SELECTION } from '#lib/view/selection.ts';
@@ -28,7 +27,7 @@ export const NodeCard = ({ node, onClose }: { node: NodeRowDto; onClose: () => v
   return (
     <SideCard label={node.title ?? node.name} onClose={onClose}>
       <p className="flex flex-wrap items-center gap-x-2">
-        <StateMark state={shownState(node)} />
+        <StatusMark status={node.status} />
         <span className="note">{[since(node.since), ...places].join(' · ')}</span>
       </p>
       <SuspicionBar suspicion={suspicionOf(node, now)} />

@@ -10,7 +10,6 @@ import { linksOf } from '#lib/view/topology/links.ts';
 import { neighbour } from '#lib/view/topology/neighbour.ts';
 import { PLACE_GAP } from '#lib/view/topology/shared-columns.ts';
 import type { SharedColumns } from '#lib/view/topology/shared-columns.ts';
-import { sidesOf } from '#lib/view/topology/sides.ts';
 
 import { MapFrame, useCaption } from './map-frame.tsx';
 import { MapLegend, MapLines } from './map-lines.tsx';
@@ -56,7 +55,7 @@ const Drawing = (props: MapProps & { width: number }) => {
   const t = useTranslations();
   const shownAs = useNameOf();
   const captionOf = useCaption(cluster);
-  const sides = sidesOf(cluster);
+  const { sides } = cluster;
   const kinds = placeKindsOf(cluster.members, nodes);
   const groupBy =
     sides.length > 0
@@ -66,7 +65,7 @@ const Drawing = (props: MapProps & { width: number }) => {
   const columns = sides.length > 0 ? undefined : props.columns;
   const groups = groupsOf(shown, nodes, sides, groupBy, columns?.names);
   const captions = groups.map(({ heading }) => (columns === undefined ? captionOf(heading) : null));
-  const links = linksOf(cluster, sides, (node) => edges === 'all' || selected?.has(node) === true);
+  const links = linksOf(cluster, (node) => edges === 'all' || selected?.has(node) === true);
 
   const nameOf = (node: string): string => shownAs('node', nodes.get(node)?.name ?? node);
   const extraOf = (node: string): string => {

@@ -6,10 +6,9 @@ import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Titles } from '#lib/model/titles.ts';
 
-import { nodeClusters, subjectIn } from './node-clusters.ts';
+import { clustersOf, machinesOf, nodeClusters, subjectIn } from './node-clusters.ts';
 import type { Topology } from './node-clusters.ts';
-import { clusterOf } from './rules/cluster-label.ts';
-import { isToldByVerdict } from './told-by-verdict.ts';
+import { isCriticalNews } from './told-by-verdict.ts';
 
 /** An alert in a list. */
 export interface Listed {
@@ -133,19 +132,17 @@ const countsOf = (alerts: readonly Listed[]): Pick<Listing, 'counts' | 'silenced
 
 const isInScope = (topology: Topology, { ids, incident, cluster }: Scope) => {
   const only = ids === null ? null : new Set(ids);
-  const isOfCluster = ({ labels }: AlertStatus): boolean =>
-    clusterOf(labels) === cluster || nodeClusters(topology, labels).includes(cluster ?? '');
   return ({ status }: Listed): boolean =>
     (only?.has(status.id) ?? true) &&
     (incident === null || status.incident === incident) &&
-    (cluster === null || isOfCluster(status));
+    (cluster === null || clustersOf(topology, status.labels).includes(cluster));
 };
 
 const isSelected = (topology: Topology, { machines, isForHeadline = false }: ListQuery) => {
-  const names = new Set<string | undefined>(machines);
+  const names = new Set(machines);
   return ({ status }: Listed): boolean =>
-    (!isForHeadline || (status.severity === 'critical' && !isToldByVerdict(topology, status))) &&
-    (machines === undefined || ['node', 'instance', 'host'].some((label) => names.has(status.labels[label])));
+    (!isForHeadline || isCriticalNews(topology, status)) &&
+    (machines === undefined || machinesOf(status.labels).some((name) => names.has(name)));
 };
 
 const matchesFilter = (topology: Topology, { filter, externalLabels, titles }: ListQuery) => {

@@ -5,6 +5,8 @@ import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 
+import { clusterOf } from './rules/cluster-label.ts';
+
 export type Topology = Pick<Projection, 'clusters' | 'nodes'>;
 
 /** The clusters of the node that an alert names by `node` or else by `instance`; none if it names a cluster itself. */
@@ -27,6 +29,14 @@ export const nodeClusters = ({ clusters, nodes }: Topology, labels: Labels): Clu
   const ofNode = own.length > 0 ? own : all;
   return ofNode.length > 0 ? ofNode : of(labelOf(labels, 'instance'));
 };
+
+/** The cluster that an alert names or, if it names none, those of its node. */
+export const clustersOf = (topology: Topology, labels: Labels): ClusterId[] =>
+  [clusterOf(labels) ?? nodeClusters(topology, labels)].flat();
+
+/** The names by which an alert may mean a node or a host. */
+export const machinesOf = ({ node, instance, host }: Labels): string[] =>
+  [node, instance, host].filter((name) => name !== undefined);
 
 /** What an alert is about. The address of an exporter stands for the member that has it, unless several do. */
 export const subjectIn = (topology: Topology, labels: Labels): string | null => {

@@ -43,10 +43,14 @@ export const isOfState = (alertname = ''): boolean => OF_STATE.has(alertname);
 export const isGeneral = (alertname = ''): boolean => GENERAL.has(alertname);
 
 /** Whether an alert would only repeat what pages say of a node, a cluster or a service. Those of users never do. */
-export const isToldByVerdict = (topology: Topology, { ruleId, rule, labels }: AlertStatus): boolean =>
+const isToldByVerdict = (topology: Topology, { ruleId, rule, labels }: AlertStatus): boolean =>
   BUILTIN_IDS.has(ruleId) &&
   (FOLLOW_VERDICT.has(rule) ||
     [labels.cluster ?? '', ...nodeClusters(topology, labels)].some((id) => {
       const cluster = topology.clusters.get(id);
       return cluster !== undefined && harmsClients(effectOf(cluster));
     }));
+
+/** Whether an alert, while it fires, makes the status of its subject critical. */
+export const isCriticalNews = (topology: Topology, alert: AlertStatus): boolean =>
+  alert.severity === 'critical' && !isToldByVerdict(topology, alert);

@@ -37,6 +37,8 @@ export interface LiveNode extends JudgedNode {
 
 export interface LiveCluster extends GroupNumbers {
   readonly status: ClusterStatus;
+  /** For a past time, which has no `basis`: how long its last write check took, if that succeeded. */
+  readonly writeMs?: Ms;
   readonly mostSuspect: {
     readonly node: NodeId;
     readonly phi: number;

@@ -273,7 +273,10 @@ const anyQuery = fc.record({
   to: fc.integer({ min: 21, max: 60 }),
   cluster: fc.option(cluster),
   node: fc.option(node),
-  kinds: fc.subarray([...LANE_KINDS], { minLength: 1 }),
+  kinds: fc.subarray(
+    LANE_KINDS.filter((kind) => kind !== 'writes'),
+    { minLength: 1 },
+  ),
 });
 
 test('a timeline shows at every moment what the status was then, for any log, range and filter', () => {

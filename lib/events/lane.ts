@@ -1,7 +1,7 @@
 import type { JsonObject } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-export const LANE_KINDS = ['level', 'state', 'role', 'alert'] as const;
+export const LANE_KINDS = ['level', 'state', 'role', 'alert', 'writes'] as const;
 export type LaneKind = (typeof LANE_KINDS)[number];
 
 export interface Segment {

@@ -136,3 +136,49 @@ test('builds the same lanes without the events that cannot change them', () => {
     assert.deepEqual(timeline(emptyProjection, enough, query).lanes, lanes);
   }
 });
+
+/** The lane of the writes to a cluster of a and b, which a leads at first. */
+const writes = (...later: NewEvent[]): string => {
+  const added = ['a', 'b'].map((node) => event(0, 'node.added', node, { state: 'up' }));
+  const query = { ...ALL, kinds: ['writes'] as const };
+  const events = [...added, led(0, 'a'), ...later].filter(({ kind }) => kindsThatMove(query).includes(kind));
+  return timeline(emptyProjection, events, query)
+    .lanes.flatMap((lane) => lane.segments.map(({ from, to, value }) => `${from}-${to} ${value}`))
+    .join(', ');
+};
+const led = (at: number, node: string | null, level = 'healthy'): NewEvent => {
+  const status = {
+    ...{ id: 'kv', name: 'kv', system: 'raft', protocol: 'raft', level, since: 0, why: null },
+    ...{ sentence: { code: 's', params: {} }, quorum: null, brokenLinks: [] },
+    leader: { state: node === null ? 'none' : 'one', node, term: null, since: at, claims: [] },
+    members: ['a', 'b'].map((id) => ({
+      ...{ node: id, membership: 'voter', role: 'follower', nativeRole: null, term: null, leader: node },
+      ...{ agrees: null, readError: null },
+    })),
+  };
+  return { ...event(at, 'leader.elected', node, { status }), cluster: 'kv' };
+};
+const silent = (at: number, node: string, flags: string[] = []): NewEvent =>
+  event(at, 'node.suspect', node, { state: 'suspect', flags, silentMs: 30 });
+
+test('writes are in doubt from the last heartbeat of a leader, even if it is replaced before its silence is noticed', () => {
+  assert.equal(writes(led(40, 'b'), silent(50, 'a')), '0-20 expected, 20-40 doubtful, 40-100 expected');
+  assert.equal(
+    writes(silent(50, 'a'), event(60, 'node.cleared', 'a', { state: 'up' })),
+    '0-20 expected, 20-50 doubtful, 50-60 doubtful, 60-100 expected',
+  );
+});
+
+test('a silent follower, or a leader that its peers hear, raises no doubt about writes', () => {
+  assert.equal(writes(silent(50, 'b')), '0-100 expected');
+  assert.equal(writes(silent(50, 'a', ['withheld'])), '0-100 expected');
+  const died = event(90, 'node.down', 'a', { state: 'down', flags: [], silentMs: 70 });
+  assert.equal(writes(silent(50, 'a', ['withheld']), died), '0-90 expected, 90-100 doubtful');
+});
+
+test('writes are in doubt between two leaders, which hides no outage', () => {
+  assert.equal(
+    writes(led(10, null), led(20, null, 'lost'), led(40, 'b')),
+    '0-10 expected, 10-20 doubtful, 20-40 failing, 40-100 expected',
+  );
+});

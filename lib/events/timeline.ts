@@ -1,10 +1,12 @@
 import { effectOf } from '#lib/model/clusters/finding.ts';
+import { isSilent, writerOf, writesOf } from '#lib/model/clusters/writes.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { EventKind, Json, JsonObject, NewEvent } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { LANE_KINDS } from './lane.ts';
 import type { Lane, LaneKind, Segment } from './lane.ts';
+import { memberIndexOf } from './member-index.ts';
 import type { AlertStatus, ClusterStatus, MemberStatus, Projection } from './projection.ts';
 import { apply, liveProjection } from './reduce.ts';
 import { coarsened, worstLane } from './worst-lane.ts';
@@ -42,10 +44,11 @@ export const kindsThatMove = ({
 }: Pick<TimelineQuery, 'kinds' | 'cluster'>): EventKind[] =>
   EVENT_KINDS.filter((kind) => {
     const [area = ''] = kind.split('.');
-    if (area === 'node') return lanes.includes('state');
+    if (area === 'node') return lanes.includes('state') || lanes.includes('writes');
     if (area === 'alert') return lanes.includes('alert');
     // The others have the status of a cluster, often with all its members.
-    if (cluster === null && !lanes.includes('level') && !lanes.includes('role')) return area === 'monitor';
+    if (cluster === null && lanes.every((lane) => lane === 'state' || lane === 'alert'))
+      return area === 'monitor';
     return !WORDLESS.has(area);
   });
 
@@ -82,6 +85,11 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
   const cluster = projection.clusters.get(id);
   if (cluster === undefined || (query.cluster !== null && id !== query.cluster)) return found;
   if (query.kinds.includes('level') && query.node === null) found.set(`level\u0000${id}`, levelMark(cluster));
+  if (query.kinds.includes('writes') && query.node === null)
+    found.set(writesKey(id), {
+      value: writesOf(cluster, (node) => projection.nodes.get(node), false),
+      detail: { leader: writerOf(cluster) },
+    });
   if (!query.kinds.includes('role') || cluster.protocol === 'none') return found;
   for (const member of cluster.members) {
     if (query.node !== null && member.node !== query.node) continue;
@@ -94,6 +102,7 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
 };
 
 const roleKey = (cluster: string, node: string): string => `role\u0000${cluster}/${node}`;
+const writesKey = (cluster: string): string => `writes\u0000${cluster}`;
 const stateKey = (node: string): string => `state\u0000${node}`;
 const alertKey = (id: string): string => `alert\u0000${id}`;
 
@@ -191,6 +200,15 @@ const followRenames = (
     if (key.startsWith(roleKey(cluster, ''))) segments.set(key, list.map(withNames));
 };
 
+/** A silence is noticed seconds after it began, often after the election. No write is known to have worked meanwhile. */
+const withDoubt = (segments: readonly Segment[], leader: string, since: Ms): Segment[] =>
+  segments.flatMap((segment) => {
+    if (segment.value !== 'expected' || segment.detail.leader !== leader || segment.to <= since)
+      return segment;
+    const doubt = { ...segment, from: Math.max(since, segment.from), value: 'doubtful' };
+    return segment.from < since ? [{ ...segment, to: since }, doubt] : doubt;
+  });
+
 /** Builds the state lanes of a range from the projection at `query.from` and the events after it, oldest first. */
 export const lanesOf = (start: Projection, events: Iterable<NewEvent>, query: TimelineQuery): Lane[] => {
   const open = new Map<string, Mark & { from: Ms }>();
@@ -230,10 +248,25 @@ export const lanesOf = (start: Projection, events: Iterable<NewEvent>, query: Ti
       open.set(key, { ...mark, from: Math.max(query.from, event.at) });
     }
   };
+  /** The clusters whose writes may depend on the node of an event. */
+  const dependents = ({ kind, node }: NewEvent): readonly string[] =>
+    query.kinds.includes('writes') && kind.startsWith('node.')
+      ? (memberIndexOf(projection).get(node ?? '') ?? [])
+      : [];
+  const doubtWrites = (event: NewEvent): void => {
+    const { node, at, detail } = event;
+    if (node === null || typeof detail.silentMs !== 'number' || !isSilent(projection.nodes.get(node))) return;
+    for (const key of dependents(event).map(writesKey))
+      if (segments.has(key))
+        segments.set(key, withDoubt(segments.get(key) ?? [], node, at - detail.silentMs));
+  };
   /** The values of all lanes that an event can change. */
   const marksOf = (event: NewEvent): Marks =>
     new Map([
       ...(event.cluster === null ? [] : clusterMarks(projection, event.cluster, query)),
+      ...dependents(event).flatMap((id) => [
+        ...clusterMarks(projection, id, { ...query, kinds: ['writes'] }),
+      ]),
       ...(event.node === null ? [] : nodeMarks(projection, event.node, query)),
       ...(event.kind.startsWith('alert.') ? alertMarks(projection, alertIdOf(event), query) : []),
     ]);
@@ -258,9 +291,12 @@ export const lanesOf = (start: Projection, events: Iterable<NewEvent>, query: Ti
     leaveGap(event);
     const before = marksOf(event);
     const members = membersOf(projection, query.cluster);
+    // Once a node is suspect, its silence either counts already, or its peers have heard it meanwhile.
+    const wasUp = projection.nodes.get(event.node ?? '')?.state !== 'suspect';
     if (!apply(projection, event)) continue;
     const at = Math.max(query.from, event.at);
     observe(before.keys(), marksOf(event), at);
+    if (wasUp) doubtWrites(event);
     followMembers(members, at);
     if (query.node === null && query.merged !== true) followRenames(segments, event, projection);
   }

@@ -1,4 +1,5 @@
 import { shownValue } from '#lib/model/clusters/shown.ts';
+import { WRITES } from '#lib/model/clusters/writes.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Lane, LaneKind, Segment } from './lane.ts';
@@ -9,6 +10,7 @@ const VALUES: Readonly<Record<LaneKind, readonly string[]>> = {
   state: ['up', 'maintenance', 'unknown', 'degraded', 'recovering', 'suspect', 'down'],
   role: [],
   alert: ['suppressed', 'pending', 'info', 'warning', 'critical'],
+  writes: WRITES,
 };
 
 /** A firing alert ranks by its severity, or as `info` if that is unknown. */

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+import { STATUSES } from '#lib/model/status.ts';
+
 import { unseenIn } from '#lib/messages/visible.ts';
 import { MAX_TITLE_LENGTH } from '#lib/model/titles.ts';
 
@@ -29,3 +31,11 @@ export const ProblemSchema = z.object({
   column: z.number().optional(),
 });
 export type ProblemDto = z.infer<typeof ProblemSchema>;
+
+/** The fields of a cluster, node or service that pages, panels and commands show as its status. */
+export const withStatus = {
+  /** Its own state, or `critical` if it has a critical alert and no outage. */
+  status: z.enum(STATUSES),
+  /** What it would be without alerts. Absent: the same. */
+  ownStatus: z.enum(STATUSES).optional(),
+};

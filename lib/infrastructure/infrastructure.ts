@@ -1,4 +1,6 @@
 import { hostOf, parseHostPort } from '#lib/model/targets/host-port.ts';
+import { serviceStatus } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 import { naturally } from '#lib/model/strings/natural.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -119,6 +121,8 @@ export type Selected =
 
 /** The selected part of the infrastructure, and how much there is in total. */
 export interface InfrastructurePart extends Omit<Infrastructure, 'withDurations'> {
+  /** Each with its status by all its calls, also those that aren't selected. */
+  readonly workloads: readonly (Workload & { readonly status: Status })[];
   readonly counts: {
     readonly hosts: number;
     readonly workloads: number;
@@ -176,6 +180,8 @@ export const partOf = (all: Infrastructure, selected: Selected, limit: number): 
       all.workloads.filter(({ kind, ready }) => kind !== null && ready === null).length +
       all.calls.filter(({ requestsPerSecond }) => requestsPerSecond === null).length,
   };
+  const made = Map.groupBy(all.calls, ({ from }) => from.id);
+  const got = Map.groupBy(all.calls, ({ to }) => to.id);
   const cut = (part: Pick<Infrastructure, 'hosts' | 'pods'>, isShown: (workload: string) => boolean) => {
     const calls = all.calls.filter(({ from, to }) => isShown(from.id) || isShown(to.id)).slice(0, limit);
     const ends = new Set(calls.flatMap(({ from, to }) => [from.id, to.id]));
@@ -187,7 +193,10 @@ export const partOf = (all: Infrastructure, selected: Selected, limit: number): 
       hosts: part.hosts.slice(0, limit),
       pods: part.pods.slice(0, limit),
       calls,
-      workloads: [...workloads, ...others],
+      workloads: [...workloads, ...others].map((workload) => ({
+        ...workload,
+        status: serviceStatus(workload, [...(made.get(workload.id) ?? []), ...(got.get(workload.id) ?? [])]),
+      })),
       counts,
     };
   };

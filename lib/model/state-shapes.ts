@@ -8,7 +8,7 @@ export interface Band {
   readonly from: Ms;
   /** Infinity while it goes on. */
   readonly to: Ms;
-  /** That of a node, the level of a cluster, the role of a member, or what `alertMark` says of an alert. */
+  /** A status, whether writes work, the role of a member, or what `alertMark` says of an alert. */
   readonly state: string;
 }
 
@@ -34,6 +34,13 @@ const SHAPES = new Map(
     'at-risk': { tone: 'suspect', height: 0.7 },
     down: { tone: 'down', height: 1 },
     lost: { tone: 'down', height: 1 },
+    'partly-lost': { tone: 'down', height: 0.7 },
+    'cut-off': { tone: 'down', height: 0.7 },
+
+    expected: { tone: 'ok', height: 0.17 },
+    doubtful: { tone: 'suspect', height: 0.75, style: 'hatched' },
+    partly: { tone: 'suspect', height: 0.6 },
+    failing: { tone: 'down', height: 1 },
 
     leader: { tone: 'strong', height: 0.8 },
     claim: { tone: 'strong', height: 0.8, style: 'outlined' },

@@ -10,7 +10,7 @@ import { problemOf } from '#lib/http/problem.ts';
 import { AT, parseQuery } from '#lib/http/query.ts';
 import { langIn } from '#lib/http/request.ts';
 import { readIncidentHead, readOpenIncidents } from '#lib/incidents/api/incidents.ts';
-import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
+import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/status/infrastructure.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { readCritical } from '#lib/status/critical.ts';
 import { countClusters, readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';

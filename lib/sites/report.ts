@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { visible } from '#lib/messages/visible.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
+import { STATUSES } from '#lib/model/status.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /**
@@ -65,7 +66,11 @@ const summary = z.object({
   counts: CountsSchema.extend({ clusters: byLevel }),
   clusters: first(
     LISTED.clusters,
-    item.extend({ level: z.enum(LEVELS).catch('unknown'), isPlanned: z.boolean().optional() }),
+    item.extend({
+      level: z.enum(LEVELS).catch('unknown'),
+      isPlanned: z.boolean().optional(),
+      status: z.enum(STATUSES).optional().catch(undefined),
+    }),
   ),
   /** Those that fire. */
   alerts: first(LISTED.alerts, problem),

@@ -1,6 +1,5 @@
 import type { Effect } from '#lib/model/clusters/finding.ts';
 import { effectOf, findingsIn } from '#lib/model/clusters/finding.ts';
-import { shownCount } from '#lib/model/clusters/shown.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { maintenanceOf } from '#lib/status/summaries/availability.ts';
 
@@ -23,7 +22,7 @@ const isNoticed = ({ verdict, summary }: ClusterRowDto): boolean =>
     ({ kind, effect }) =>
       effect === 'slows' ||
       effect === 'harms-data' ||
-      (kind === 'nodes-degraded' && shownCount(summary, 'up') === 0),
+      (kind === 'nodes-degraded' && summary.nodes.up === (summary.degradedNodes ?? 0)),
   );
 
 /**

@@ -7,7 +7,6 @@ import { visibleOrNull } from '#lib/http/dto.ts';
 import { within } from '#lib/http/prompt.ts';
 import { AT, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
-import { live as liveInfrastructure } from '#lib/infrastructure/api/services.ts';
 import type { FailingProbes } from '#lib/infrastructure/failing-probes.ts';
 import { instancesOf } from '#lib/infrastructure/node-hosts.ts';
 import { visible } from '#lib/messages/visible.ts';
@@ -17,6 +16,7 @@ import type { Ms } from '#lib/model/time.ts';
 import type { CriticalDto } from './critical-schema.ts';
 import { live } from './services.ts';
 import { snapshot } from './snapshot.ts';
+import { clusterOfJob } from './subjects.ts';
 
 const MAX_ALERTS = 3;
 const PROBES_MS: Ms = 800;
@@ -45,7 +45,7 @@ const NO_PROBES: Probes = { failing: [], unreadJobs: [] };
 
 /** Queries may wait behind others, and the alerts mustn't wait with them. */
 const readProbes = async (at: Ms | null): Promise<Probes> => {
-  const { infrastructure } = liveInfrastructure();
+  const { infrastructure } = live();
   // Asked at once, this takes no longer than the alerts, which come from the same thread.
   const jobs = infrastructure.probeJobs(at).catch(() => null);
   const failing = await within(
@@ -78,8 +78,7 @@ export const readCritical = async (query: CriticalQuery): Promise<CriticalDto> =
   ]);
   const own =
     nodes?.flatMap(({ clusters }) => clusters.map(({ id }) => id)) ?? (cluster === null ? null : [cluster]);
-  // A job gets another id if a cluster has its name.
-  const clusterOf = (job: string): string => (state.clusters.has(`${job}-targets`) ? `${job}-targets` : job);
+  const clusterOf = (job: string): string => clusterOfJob(state, job);
   const isOwn = (job: string): boolean => own?.includes(clusterOf(job)) ?? true;
   return {
     count: total,

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { placesOf } from '#lib/alerting/api/alert-places.ts';
 import { engine } from '#lib/engine/testdata/engine.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { eventDto } from '#lib/events/api/dto.ts';
-import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
+import { projectionFromJson } from '#lib/events/projection.ts';
+import type { AlertStatus, DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
 import type { Event } from '#lib/model/event.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 
@@ -23,6 +25,7 @@ const shown = (changes: Partial<ClustersState> = {}): ClustersState => ({
   nodes: new Map([['x', node]]),
   clusters: new Map(),
   places: [],
+  failingJobs: [],
   strips: new Map(),
   ...changes,
 });
@@ -43,7 +46,7 @@ test('text from other systems can’t hide characters', () => {
     ...node,
     status: statusOf({ name: `kv-1${TRICK}gnp`, labels: { zone: `a${TRICK}` } }),
   };
-  const row = nodeRowDto(tricky, AT);
+  const row = nodeRowDto(tricky, shown());
   const probe = { at: AT, outcome: 'http-status', rttMs: null, error: `HTTP 500 ${TRICK}` } as const;
   const page = nodeDto(tricky, { ...detail, recent: [probe] }, shown(), 'm', 'en');
   const member = cluster.status.members.map((each) => ({ ...each, readError: `no ${TRICK}` }));
@@ -93,26 +96,40 @@ test('what is wrong is shown until the cluster is healthy again, or for as long 
   assert.equal(clusterRowDto(cluster, shown(), 'en').verdict.diagnosis, null);
 });
 
-test('alerts about a member count for its clusters, unless they name another one', () => {
-  const place = { severity: 'critical', state: 'firing', cluster: null, node: 'x' } as const;
-  const { summary } = clusterRowDto(
-    cluster,
-    shown({
-      places: [
-        place,
-        { ...place, cluster: 'x', node: null },
-        { ...place, cluster: 'other' },
-        { ...place, node: 'y' },
-        { ...place, node: null },
-        { ...place, severity: 'warning' },
-        { ...place, severity: 'info' },
-        { ...place, severity: 'warning', state: 'pending' },
-        { ...place, state: 'suppressed' },
-      ],
-    }),
-    'en',
-  );
+test('alerts about a member count for its clusters, unless they name another one', async () => {
+  const alerts = (
+    [
+      {},
+      { labels: { cluster: 'x' } },
+      { labels: { cluster: 'other', node: 'x' } },
+      { labels: { node: 'y' } },
+      { labels: {} },
+      { severity: 'warning' },
+      { severity: 'info' },
+      { severity: 'warning', state: 'pending' },
+      { state: 'suppressed' },
+    ] as Partial<AlertStatus>[]
+  ).map((changes, i): AlertStatus => ({
+    ...{
+      id: String(i),
+      ruleId: 'u',
+      rule: 'U',
+      state: 'firing',
+      severity: 'critical',
+      labels: { node: 'x' },
+    },
+    ...{ annotations: {}, since: 0, firedAt: 0, value: null, limit: null, forMs: 0, ...changes },
+  }));
+  const places = placesOf(projectionFromJson({ ...(await engine.history.projectionAt(AT)), alerts }));
+  const { summary } = clusterRowDto(cluster, shown({ places }), 'en');
   assert.deepEqual(summary.firing, { critical: 2, warning: 2, pending: 1, suppressed: 1 });
+});
+
+test('a failing probe makes its job critical before it has an alert', () => {
+  const statuses = [['x'], ['y']].map(
+    (failingJobs) => clusterRowDto(cluster, shown({ failingJobs }), 'en').status,
+  );
+  assert.deepEqual(statuses, ['critical', 'healthy']);
 });
 
 test('a member that isn’t monitored counts as unknown, and only voters stand for the quorum', () => {

@@ -1,7 +1,6 @@
-import type { AlertPlace } from '#lib/alerting/service/services.ts';
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
-import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
+import { reachOf, sidesOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
@@ -16,12 +15,14 @@ import { placeOf } from '#lib/model/clusters/place.ts';
 import { shownState } from '#lib/model/clusters/shown.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, Level, NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import { writesOf } from '#lib/model/clusters/writes.ts';
+import { countStatuses } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { titleIn } from '#lib/model/titles.ts';
 import { logUnitOf, systemOf } from '#lib/systems/registry.ts';
 
-import { firingOf } from './alert-counts.ts';
 import type {
   ClusterDto,
   ClusterRowDto,
@@ -30,6 +31,8 @@ import type {
   NodesDto,
   ReplicationGroupDto,
 } from './schema.ts';
+import { firingOf, statusOfCluster, statusOfNode } from './subjects.ts';
+import type { Subjects } from './subjects.ts';
 
 /** Null for plain nodes and generic protocols. */
 const triedText = (system: string): Text | null => {
@@ -52,15 +55,16 @@ const titleDto = (kind: 'cluster' | 'node', id: string): { title?: string } => {
   return title === undefined ? {} : { title };
 };
 
-export const nodeRowDto = (node: LiveNode, at: Ms): NodeRowDto => ({
+export const nodeRowDto = (node: LiveNode, subjects: Subjects): NodeRowDto => ({
   id: node.status.id,
   name: visible(node.status.name),
   ...titleDto('node', node.status.id),
   labels: visibleLabels(node.status.labels),
   ...((node.status.place ?? node.status.address) !== undefined && { place: placeOf(node.status) }),
   clusters: node.clusters.map((membership) => ({ ...membership })),
-  at: iso(at),
+  at: iso(subjects.at),
   state: node.status.state,
+  ...statusOfNode(subjects, node),
   flags: [...node.status.flags],
   since: iso(node.status.since),
   phi: node.phi,
@@ -101,14 +105,18 @@ const degradedIn = (nodes: readonly NodeStatus[]): { degradedNodes?: number } =>
   return length === 0 ? {} : { degradedNodes: length };
 };
 
-/** The state of the clusters, with their alerts and their recent levels. */
-export interface ClustersState extends Pick<State, 'at' | 'nodes' | 'clusters'> {
-  readonly places: readonly AlertPlace[];
+/** The state of the clusters, with their recent levels. */
+export interface ClustersState extends Subjects {
   readonly strips: ReadonlyMap<ClusterId, readonly StripSegment[]>;
 }
 
-const membersOf = ({ status }: LiveCluster, { nodes }: Pick<State, 'nodes'>): NodeStatus[] =>
-  status.members.flatMap(({ node }) => nodes.get(node)?.status ?? []);
+const membersOf = ({ status }: LiveCluster, { nodes }: Pick<State, 'nodes'>): LiveNode[] =>
+  status.members.flatMap(({ node }) => nodes.get(node) ?? []);
+
+const statusOf = (id: NodeId, subjects: Subjects): Status => {
+  const node = subjects.nodes.get(id);
+  return node === undefined ? 'unknown' : statusOfNode(subjects, node).status;
+};
 
 const stateOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): NodeState =>
   nodes.get(id)?.status.state ?? 'unknown';
@@ -131,6 +139,9 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
   const { at, places, strips } = shown;
   const nodeOf: NodeLookup = (id) => shown.nodes.get(id)?.status;
   const { cutOff } = reachOf(status, (node) => stateOf(node, shown));
+  const members = membersOf(cluster, shown);
+  const { basis, writeMs = basis?.kind === 'written' ? (basis.durationMs ?? 0) : undefined } = cluster;
+  const hasWrites = status.quorum !== null || status.leader !== null || writeMs !== undefined;
   return {
     id: status.id,
     name: status.name,
@@ -138,8 +149,10 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     system: status.system,
     protocol: status.protocol,
     at: iso(at),
+    ...statusOfCluster(shown, status),
     readingAgeMs: cluster.observedAt === null ? null : Math.max(0, at - cluster.observedAt),
-    ...(cluster.basis?.kind === 'written' && { writeMs: Math.round(cluster.basis.durationMs ?? 0) }),
+    writes: hasWrites ? writesOf(status, nodeOf, writeMs !== undefined) : null,
+    ...(writeMs !== undefined && { writeMs: Math.round(writeMs) }),
     ...(status.dependsOn && { dependsOn: [...status.dependsOn] }),
     verdict: {
       level: status.level,
@@ -181,6 +194,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
             alive: status.quorum.alive,
             margin: status.quorum.margin,
           },
+    sides: sidesOf(status, (node) => stateOf(node, shown)),
     summary: {
       voters: status.members
         .filter((member) => member.membership === 'voter')
@@ -190,13 +204,14 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
           isCutOff: cutOff.includes(node),
           ...maintenanceOf(node, shown),
         })),
-      nodes: countStates(membersOf(cluster, shown)),
-      ...degradedIn(membersOf(cluster, shown)),
+      nodes: countStates(members.map((node) => node.status)),
+      ...degradedIn(members.map((node) => node.status)),
+      statuses: countStatuses(members.map((node) => statusOfNode(shown, node))),
       mostSuspect:
         cluster.mostSuspect === null
           ? null
           : { ...cluster.mostSuspect, spark: [...cluster.mostSuspect.spark] },
-      firing: firingOf(places, status),
+      firing: firingOf(places, status.id),
       strip: (strips.get(status.id) ?? []).map(({ from, to, level }) => ({
         from: iso(from),
         to: iso(to),
@@ -294,6 +309,7 @@ export const clusterDto = (cluster: LiveCluster, shown: ClustersState, lang: Lan
         lastKnownIndex: seen?.lastKnownIndex ?? null,
         readError: visibleOrNull(member.readError),
         state: stateOf(member.node, shown),
+        status: statusOf(member.node, shown),
         ...maintenanceOf(member.node, shown),
         ...(shown.nodes.get(member.node)?.status.conditions === undefined ? {} : { isDegraded: true }),
         phi: shown.nodes.get(member.node)?.phi ?? null,
@@ -328,7 +344,7 @@ const probeDto = (probe: ProbeRecord) => ({ at: iso(probe.at), outcome: probe.ou
 export const nodeDto = (
   node: LiveNode,
   detail: NodeDetail,
-  { at, clusters }: Pick<State, 'at' | 'clusters'>,
+  subjects: Subjects,
   monitor: string,
   lang: Lang,
 ): NodeDto => {
@@ -338,7 +354,7 @@ export const nodeDto = (
     since: iso(each.since),
     until: iso(each.until),
   }));
-  const heardBy = [...clusters.values()].flatMap((cluster) =>
+  const heardBy = [...subjects.clusters.values()].flatMap((cluster) =>
     cluster.peers
       .filter((peer) => peer.to === node.status.id && peer.by === 'member')
       .map((peer) => ({
@@ -349,7 +365,7 @@ export const nodeDto = (
       })),
   );
   return {
-    ...nodeRowDto(node, at),
+    ...nodeRowDto(node, subjects),
     certainty: { ...node.status.certainty },
     suspicion: {
       phi: node.phi,

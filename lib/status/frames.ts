@@ -1,10 +1,10 @@
 import 'server-only';
 
-import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import { iso } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { NODE_FLAGS, NODE_STATES } from '#lib/model/clusters/node.ts';
+import type { WithStatus } from '#lib/model/status.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { titleIn } from '#lib/model/titles.ts';
 import type { Naming, Titles } from '#lib/model/titles.ts';
@@ -18,6 +18,8 @@ import type { StatusServices } from './services.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 import { liveStrips } from './strips.ts';
+import { statusOfNode } from './subjects.ts';
+import type { Subjects } from './subjects.ts';
 
 const STRIPS_MS: Ms = 10_000;
 const STATUS_MS: Ms = 1000;
@@ -95,6 +97,7 @@ const lasting = (value: object): string => JSON.stringify({ ...value, at: '', re
 const isRowKept = (cluster: LiveCluster, now: ClustersState, before: ClustersState | null): boolean =>
   before?.clusters.get(cluster.status.id) === cluster &&
   before.places === now.places &&
+  before.failingJobs === now.failingJobs &&
   before.strips === now.strips &&
   (before.nodes === now.nodes ||
     cluster.status.members.every(({ node }) => before.nodes.get(node) === now.nodes.get(node)));
@@ -113,6 +116,7 @@ export const createFrames = (
   lang: Lang,
 ): ((withSnapshot: boolean) => Promise<Frames>) => {
   const sentNodes = new Map<string, SentNode>();
+  const sentStatuses = new Map<string, WithStatus>();
   const sentClusters = new Map<string, string>();
   let sentAt = -Infinity;
   let status: StatusDto | null = null;
@@ -129,7 +133,7 @@ export const createFrames = (
       ? scope.nodes.has(id)
       : scope.overview || scope.cluster !== null || scope.node === id;
 
-  const detailOf = async (now: Snapshot, state: State): Promise<StreamSnapshot['node']> => {
+  const detailOf = async (now: Snapshot, state: Subjects): Promise<StreamSnapshot['node']> => {
     const node = scope.node === null ? undefined : state.nodes.get(scope.node);
     const detail = node === undefined ? null : await now.node(node.status.id);
     return node === undefined || detail === null
@@ -141,15 +145,25 @@ export const createFrames = (
     return cluster === undefined ? null : clusterDto(cluster, shown, lang);
   };
 
-  const changedNodes = ({ at, nodes }: State, precise: boolean): StreamDelta => {
+  const changedNodes = (subjects: Subjects, precise: boolean): StreamDelta => {
+    const { at, nodes } = subjects;
+    const statuses: NonNullable<StreamDelta['statuses']> = [];
     const compact: NonNullable<StreamDelta['n']> = [];
     const whole: NonNullable<StreamDelta['nodes']> = [];
     const silenceLimits: NonNullable<StreamDelta['silenceLimits']> = [];
     for (const [id, node] of nodes) {
+      if (!inScope(id)) continue;
       const before = sentNodes.get(id);
-      if ((before?.node === node && before.shape !== '') || !inScope(id)) continue;
+      // Its cluster and its alerts change its status while the node itself stays the same.
+      const [known, { status, ownStatus }] = [sentStatuses.get(id), statusOfNode(subjects, node)];
+      if (known?.status !== status || known.ownStatus !== ownStatus) {
+        sentStatuses.set(id, { status, ownStatus });
+        if (known !== undefined)
+          statuses.push(ownStatus === undefined ? [id, status] : [id, status, ownStatus]);
+      }
+      if (before?.node === node && before.shape !== '') continue;
       const next = sentNode(node, at);
-      if (before?.shape !== next.shape) whole.push(nodeRowDto(node, at));
+      if (before?.shape !== next.shape) whole.push(nodeRowDto(node, subjects));
       else if (
         before.key !== next.key ||
         (before.phi !== next.phi && (precise || at - before.at >= SUSPICION_MS))
@@ -165,10 +179,11 @@ export const createFrames = (
       sentNodes.set(id, next);
     }
     const removed = [...sentNodes.keys()].filter((id) => !nodes.has(id));
-    for (const id of removed) sentNodes.delete(id);
+    for (const id of removed) for (const sentOf of [sentNodes, sentStatuses]) sentOf.delete(id);
     return {
       at: iso(at),
       ...(compact.length > 0 ? { n: compact } : {}),
+      ...(statuses.length > 0 ? { statuses } : {}),
       ...(silenceLimits.length > 0 ? { silenceLimits } : {}),
       ...(whole.length > 0 ? { nodes: whole } : {}),
       ...(removed.length > 0 ? { removed } : {}),
@@ -189,7 +204,8 @@ export const createFrames = (
     const isChanged =
       scope.cluster !== null &&
       (shown.clusters.get(scope.cluster) !== sent?.clusters.get(scope.cluster) ||
-        shown.places !== sent?.places);
+        shown.places !== sent?.places ||
+        shown.failingJobs !== sent.failingJobs);
     const whole = isChanged ? wholeCluster(shown) : null;
     sent = shown;
     return {
@@ -208,9 +224,8 @@ export const createFrames = (
 
   return async (withSnapshot) => {
     const now = snapshot(engine, null);
-    const state = await now.state();
+    const state = await now.subjects();
     const { at } = state;
-    const places = scope.overview || scope.cluster !== null ? await now.places() : [];
     if (at - stripsAt >= STRIPS_MS) {
       stripsAt = at;
       strips = await liveStrips(engine, state);
@@ -221,11 +236,11 @@ export const createFrames = (
     }
     const detail = await detailOf(now, state);
 
-    const shown = { ...state, places, strips };
+    const shown = { ...state, strips };
     const naming = engine.naming();
     const isRenamed = naming !== sentNaming;
     if (isRenamed) forgetTitled(naming.titles, (sentNaming ?? naming).titles);
-    const delta = { ...changedNodes(state, withSnapshot), ...changedClusters(shown) };
+    const delta = { ...changedNodes(shown, withSnapshot), ...changedClusters(shown) };
     if (isRenamed) delta.naming = sentNaming = naming;
     const [detailText, statusText] = [detail === null ? sentDetail : lasting(detail), lasting(status)];
     if (detail !== null && detailText !== sentDetail) delta.node = detail;
@@ -240,14 +255,14 @@ export const createFrames = (
             at: iso(at),
             status,
             naming,
-            clusters: (scope.overview ? sortClusters(state) : []).map((cluster) =>
+            clusters: (scope.overview ? sortClusters(shown) : []).map((cluster) =>
               clusterRowDto(cluster, shown, lang),
             ),
             cluster: wholeCluster(shown),
             node: detail,
             nodes: [...state.nodes.values()]
               .filter((node) => inScope(node.status.id))
-              .map((node) => nodeRowDto(node, at)),
+              .map((node) => nodeRowDto(node, shown)),
           }
         : null,
     };

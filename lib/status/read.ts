@@ -9,11 +9,12 @@ import { Problem } from '#lib/http/problem.ts';
 import { choice, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { shownState, STATE_RANK, verdictRank } from '#lib/model/clusters/shown.ts';
+import { verdictRank } from '#lib/model/clusters/shown.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
+import { countStatuses, statusRank } from '#lib/model/status.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { namesBy } from '#lib/model/titles.ts';
 
@@ -33,6 +34,8 @@ import type {
 import { live } from './services.ts';
 import { snapshot } from './snapshot.ts';
 import { liveStrips, pastStrips } from './strips.ts';
+import { statusOfCluster, statusOfNode } from './subjects.ts';
+import type { Subjects } from './subjects.ts';
 
 export interface ReadOptions {
   readonly lang: Lang;
@@ -50,20 +53,24 @@ export const readStatus = async ({ lang, at = null }: ReadOptions): Promise<Stat
 
 const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
   const engine = live();
-  const shown = snapshot(engine, at);
-  const state = await shown.state();
-  const [strips, places] = await Promise.all([
-    at === null ? liveStrips(engine, state) : pastStrips(engine, state.at),
-    shown.places(),
-  ]);
-  return { ...state, strips, places };
+  const subjects = await snapshot(engine, at).subjects();
+  const strips = await (at === null ? liveStrips(engine, subjects) : pastStrips(engine, subjects.at));
+  return { ...subjects, strips };
 };
 
 /** Worst first, then by name, so that the order is stable. */
-export const sortClusters = ({ clusters }: Pick<ClustersState, 'clusters'>): LiveCluster[] =>
-  [...clusters.values()].sort(
-    (a, b) => verdictRank(a.status) - verdictRank(b.status) || a.status.name.localeCompare(b.status.name),
-  );
+export const sortClusters = (subjects: Subjects): LiveCluster[] =>
+  Array.from(subjects.clusters.values(), (cluster) => ({
+    cluster,
+    ...statusOfCluster(subjects, cluster.status),
+  }))
+    .sort(
+      (a, b) =>
+        statusRank(a.status) - statusRank(b.status) ||
+        verdictRank(a.cluster.status) - verdictRank(b.cluster.status) ||
+        a.cluster.status.name.localeCompare(b.cluster.status.name),
+    )
+    .map(({ cluster }) => cluster);
 
 export const countClusters = async (): Promise<number> =>
   (await snapshot(live(), null).state()).clusters.size;
@@ -122,9 +129,9 @@ export interface NodeQuery extends ReadOptions {
 
 /** φ if the node's silence stands out. Lower values change all the time, which would mix up the pages of a list. */
 const notablePhi = ({ phi }: LiveNode): number => (phi !== null && phi >= SILENCE_STANDS_OUT_PHI ? phi : 0);
+type Ranked = LiveNode & { readonly rank: number };
 const SORTS = {
-  worst: (a: LiveNode, b: LiveNode) =>
-    STATE_RANK[shownState(a.status)] - STATE_RANK[shownState(b.status)] || notablePhi(b) - notablePhi(a),
+  worst: (a: Ranked, b: Ranked) => a.rank - b.rank || notablePhi(b) - notablePhi(a),
   name: () => 0,
   zone: (a: LiveNode, b: LiveNode) => (a.status.labels.zone ?? '').localeCompare(b.status.labels.zone ?? ''),
   suspicion: (a: LiveNode, b: LiveNode) =>
@@ -133,7 +140,7 @@ const SORTS = {
 export const SORT_NAMES = ['worst', 'name', 'zone', 'suspicion'] as const;
 
 export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
-  const shown = await snapshot(live(), query.at ?? null).state();
+  const shown = await snapshot(live(), query.at ?? null).subjects();
   const compare = SORTS[query.sort ?? 'worst'];
   const start = query.cursor ?? 0;
   const word = query.q?.toLowerCase();
@@ -148,12 +155,16 @@ export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
           each.toLowerCase().includes(word),
         )),
   );
-  matching.sort((a, b) => compare(a, b) || compareNaturally(a.status.name, b.status.name));
+  const statuses = matching.map((node) => statusOfNode(shown, node));
+  const sorted = matching
+    .map((node, i) => ({ ...node, rank: statusRank(statuses[i]?.status ?? 'unknown') }))
+    .sort((a, b) => compare(a, b) || compareNaturally(a.status.name, b.status.name));
   const end = start + (query.limit ?? 200);
   return {
     at: iso(shown.at),
     counts: countStates(matching.map((node) => node.status)),
-    nodes: await mapInTurns(matching.slice(start, end), (node) => nodeRowDto(node, shown.at)),
+    statuses: countStatuses(statuses),
+    nodes: await mapInTurns(sorted.slice(start, end), (node) => nodeRowDto(node, shown)),
     next: end < matching.length ? String(end) : null,
   };
 };
@@ -161,7 +172,7 @@ export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
 export const readNode = async (id: string, { lang, at = null }: ReadOptions): Promise<NodeDto> => {
   const engine = live();
   const shown = snapshot(engine, at);
-  const state = await shown.state();
+  const state = await shown.subjects();
   const node = state.nodes.get(id);
   const detail = node === undefined ? null : await shown.node(id);
   if (node === undefined || detail === null) throw new Problem('not-found', `no node is called "${id}"`);

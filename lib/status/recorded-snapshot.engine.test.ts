@@ -14,6 +14,7 @@ import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { addedTargetsAt } from '#lib/targets/api/targets.ts';
 
+import { clusterRowDto } from './dto.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -127,6 +128,20 @@ test('the page of a node has the measurements that are stored, and what is unkno
       ['c', 'kv', null, undefined],
     ],
   );
+});
+
+test('writes that a write check had confirmed are shown as working', async () => {
+  const writesAt = async (writeSeconds: PastNumbers['writeSeconds']) => {
+    const clusters = new Map([
+      ['kv', kv({ leader: { state: 'one', node: 'a', term: null, since: 0, claims: [] } })],
+    ]);
+    const subjects = await recorded({ projection: { clusters }, numbers: { writeSeconds } }).shown.subjects();
+    const cluster = subjects.clusters.get('kv') ?? assert.fail();
+    const { writes, writeMs } = clusterRowDto(cluster, { ...subjects, strips: new Map() }, 'en');
+    return [writes, writeMs];
+  };
+  assert.deepEqual(await writesAt(new Map([['kv', 0.012]])), ['confirmed', 12]);
+  assert.deepEqual(await writesAt(new Map()), ['expected', undefined]);
 });
 
 test('a node is shown as silent since its last heartbeat, if its silence stood out', async () => {

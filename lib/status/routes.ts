@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { LANE_KINDS } from '#lib/events/lane.ts';
 import { recordChange } from '#lib/accounts/api/audit.ts';
 import { scopeOfNodes } from '#lib/alerting/api/cluster-scopes.ts';
 import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
@@ -35,7 +36,6 @@ import {
   ReplicationGroupsSchema,
   SensitivitySchema,
   StatusSchema,
-  TIMELINE_KINDS,
   TimelineSchema,
 } from './schema.ts';
 import { live } from './services.ts';
@@ -146,7 +146,7 @@ export const stateRoutes = [
   }),
   ...profileRoutes,
   route('get /api/timeline', {
-    summary: 'Lanes of level, state, role and alert over a range',
+    summary: 'Lanes of level, state, role, alert and writes over a range',
     query: {
       at: instant('a past instant (RFC 3339); absent: now'),
       from: instant('from this instant; absent: six hours before the end'),
@@ -154,8 +154,8 @@ export const stateRoutes = [
       cluster: text('only of this cluster'),
       node: text('only of this node'),
       kinds: choices(
-        TIMELINE_KINDS,
-        'level, state, role, alert, joined by commas; absent: level, state, role',
+        LANE_KINDS,
+        'level, state, role, alert, writes, joined by commas; absent: level, state, role',
       ),
       merge: choice(['worst'], '`worst`: one lane a kind, of the worst that stood and on how many'),
     },
@@ -170,7 +170,7 @@ export const stateRoutes = [
         to: end,
         cluster,
         node,
-        kinds: TIMELINE_KINDS.filter((kind) => wanted.includes(kind)),
+        kinds: LANE_KINDS.filter((kind) => wanted.includes(kind)),
         merged: merge !== null,
       });
     },

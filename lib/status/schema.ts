@@ -1,8 +1,9 @@
 import { z } from 'zod';
 
+import { LANE_KINDS } from '#lib/events/lane.ts';
 import { SummarySchema } from '#lib/events/api/schema.ts';
 import { FindingSchema, QuorumSchema, TermSchema } from '#lib/events/projection.ts';
-import { instant, TextSchema } from '#lib/http/schema.ts';
+import { instant, TextSchema, withStatus } from '#lib/http/schema.ts';
 import { CANARY_STAGES } from '#lib/model/alerts/canary.ts';
 import { CHECK_FAILURE_KINDS } from '#lib/model/clusters/check-failure.ts';
 import { CONSUMER_GROUP_STATES } from '#lib/model/clusters/consumer-group.ts';
@@ -18,6 +19,8 @@ import {
 } from '#lib/model/clusters/node.ts';
 import { GROUP_STATES, GROUP_UNITS } from '#lib/model/clusters/replication-group.ts';
 import { SilenceLimitsSchema } from '#lib/model/clusters/silence-limits.ts';
+import { WRITES } from '#lib/model/clusters/writes.ts';
+import { STATUSES } from '#lib/model/status.ts';
 import { HoldSchema } from '#lib/model/targets/hold.ts';
 import { TROUBLE_KINDS } from '#lib/model/trouble.ts';
 import { NamingSchema } from '#lib/titles/api/schema.ts';
@@ -34,6 +37,8 @@ export type TermDto = z.infer<typeof TermSchema>;
 
 const level = z.enum(LEVELS);
 const nodeState = z.enum(NODE_STATES);
+/** How many nodes have each status. */
+const statuses = z.partialRecord(z.enum(STATUSES), z.number());
 /** Present while the node is in maintenance. */
 const isMaintained = z.boolean().optional();
 
@@ -111,7 +116,10 @@ export const ClusterRowSchema = z.object({
   system: z.string(),
   protocol: z.enum(PROTOCOLS),
   at: instant,
+  ...withStatus,
   readingAgeMs: z.number().nullable(),
+  /** Whether it accepts writes; null: it has no quorum and no leader, and its writes aren't checked. */
+  writes: z.enum(WRITES).nullable(),
   /** How long its last write check took, if that succeeded. */
   writeMs: z.number().optional(),
   /** The ids of the clusters and jobs that it needs. Absent: none. */
@@ -155,6 +163,18 @@ export const ClusterRowSchema = z.object({
     })
     .nullable(),
   quorum: QuorumSchema.omit({ zones: true }).nullable(),
+  /**
+   * The sides of a partition, between which every link is reported broken: the one with the quorum or the most voters first.
+   * Empty if there is none. Members whose side isn't known are on none.
+   */
+  sides: z.array(
+    z.object({
+      nodes: z.array(z.string()),
+      voters: z.number(),
+      /** Null: the cluster doesn't work by a quorum. */
+      quorum: z.enum(['held', 'lost', 'unknown']).nullable(),
+    }),
+  ),
   summary: z.object({
     voters: z.array(
       z.object({
@@ -175,6 +195,7 @@ export const ClusterRowSchema = z.object({
     }),
     /** How many of the nodes that are up are degraded or unstable. Absent: none. */
     degradedNodes: z.number().optional(),
+    statuses,
     mostSuspect: z
       .object({
         node: z.string(),
@@ -316,6 +337,7 @@ export const ClusterSchema = ClusterRowSchema.extend({
       lastKnownIndex: integer64.nullable(),
       readError: z.string().nullable(),
       state: nodeState,
+      status: withStatus.status,
       isMaintained,
       /** Present while the node is degraded or unstable. */
       isDegraded: z.boolean().optional(),
@@ -392,6 +414,7 @@ export const NodeRowSchema = z.object({
   clusters: z.array(z.object({ id: z.string(), membership: z.enum(MEMBERSHIPS), role: z.enum(ROLES) })),
   at: instant,
   state: nodeState,
+  ...withStatus,
   flags: z.array(z.enum(NODE_FLAGS)),
   since: instant,
   phi: z.number().nullable(),
@@ -482,16 +505,16 @@ export const NodeSourceSchema = z.object({
 export const NodesSchema = z.object({
   at: instant,
   counts: ClusterRowSchema.shape.summary.shape.nodes,
+  statuses,
   nodes: z.array(NodeRowSchema),
   next: z.string().nullable(),
 });
 export type NodesDto = z.infer<typeof NodesSchema>;
 
-export const TIMELINE_KINDS = ['level', 'state', 'role', 'alert'] as const;
 export const TimelineSchema = z.object({
   lanes: z.array(
     z.object({
-      kind: z.enum(TIMELINE_KINDS),
+      kind: z.enum(LANE_KINDS),
       subject: z.string(),
       segments: z.array(
         z.object({ from: instant, to: instant, value: z.string(), detail: z.record(z.string(), z.json()) }),
@@ -555,6 +578,8 @@ export const StreamDeltaSchema = z.object({
   n: z
     .array(z.tuple([z.string(), z.number(), z.number().nullable(), z.number(), z.number().optional()]))
     .optional(),
+  /** By node, for those whose status is new: `status`, and `ownStatus` if it has one. */
+  statuses: z.array(z.tuple([z.string(), withStatus.status, withStatus.ownStatus])).optional(),
   /** By node, for those in `n` whose limits are new. They hold while the node is suspect. */
   silenceLimits: z.array(z.tuple([z.string(), SilenceLimitsSchema])).optional(),
   /** Full rows of nodes that are new or whose name, labels or memberships changed. */

@@ -11,11 +11,13 @@ import { ClusterRowSchema, NodeRowSchema } from './schema.ts';
 const NamedSchema = z.object({ id: z.string(), name: z.string() });
 
 export const SearchSchema = z.object({
-  clusters: z.array(ClusterRowSchema.pick({ id: true, name: true, title: true, verdict: true })),
+  clusters: z.array(
+    ClusterRowSchema.pick({ id: true, name: true, title: true, status: true, verdict: true }),
+  ),
   /** They are among `clusters` and `nodes`, too, unless they are paused. */
   checks: z.array(z.object({ id: z.string(), url: z.string() })),
   hosts: z.array(z.object({ id: z.string() })),
-  nodes: z.array(NodeRowSchema.pick({ id: true, name: true, state: true, clusters: true })),
+  nodes: z.array(NodeRowSchema.pick({ id: true, name: true, state: true, status: true, clusters: true })),
   incidents: z.array(IncidentSchema.pick({ id: true, state: true, partOf: true, news: true })),
   alerts: z.array(AlertSchema.pick({ id: true, rule: true, severity: true, cluster: true, node: true })),
   rules: z.array(NamedSchema.extend({ group: z.string() })),

@@ -6,7 +6,6 @@ import { promptOr } from '#lib/http/prompt.ts';
 import { AT, count, LANG, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
-import { findServices } from '#lib/infrastructure/api/infrastructure.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { namesBy } from '#lib/model/titles.ts';
@@ -56,7 +55,7 @@ export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY
       ),
       [],
     ),
-    promptOr(findServices(at, words, limit), []),
+    promptOr(live().infrastructure.find(at, words, limit), []),
   ]);
   const naming = live().naming();
   const hosts = new Set(nodes.flatMap((node) => placeOf(node).host ?? []));

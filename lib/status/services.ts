@@ -3,6 +3,7 @@ import type { AlertingServices } from '#lib/alerting/api/services.ts';
 import type { DashboardServices } from '#lib/dashboards/api/services.ts';
 import type { DataFolderServices } from '#lib/data-folder/api/services.ts';
 import { runningServices } from '#lib/http/services.ts';
+import type { InfrastructureServices } from '#lib/infrastructure/api/services.ts';
 import type { IngestServices } from '#lib/ingest/api/services.ts';
 import type { KubernetesServices } from '#lib/kubernetes/api/services.ts';
 import type { LogServices } from '#lib/logs/api/services.ts';
@@ -18,6 +19,7 @@ export interface StatusServices
     AlertingServices,
     DashboardServices,
     DataFolderServices,
+    InfrastructureServices,
     IngestServices,
     KubernetesServices,
     LogServices,

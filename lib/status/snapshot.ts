@@ -2,7 +2,7 @@ import 'server-only';
 
 import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import type { AlertSnapshot } from '#lib/alerting/api/snapshot.ts';
-import type { ShownMonitor } from '#lib/detection/api/state.ts';
+import type { ShownMonitor, State } from '#lib/detection/api/state.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { perEngine } from '#lib/http/services.ts';
 import { message } from '#lib/messages/message.ts';
@@ -11,6 +11,7 @@ import type { Trouble } from '#lib/model/trouble.ts';
 
 import type { DataStatus } from './data-status.ts';
 import type { StatusServices } from './services.ts';
+import type { Subjects } from './subjects.ts';
 
 /** The status of the monitor itself. */
 export interface Health {
@@ -28,6 +29,7 @@ export interface Health {
  */
 export interface Snapshot extends AlertSnapshot {
   health(): Promise<Health>;
+  subjects(): Promise<State & Subjects>;
 }
 
 const UNREAD: DataStatus = {
@@ -84,11 +86,39 @@ const recordedHealth = async (engine: StatusServices, shown: AlertSnapshot, at: 
   };
 };
 
+const jobsFailingAt = async (engine: StatusServices, at: Ms | null): Promise<readonly string[]> =>
+  (await engine.infrastructure.probeJobs(at)).length === 0
+    ? NO_JOBS
+    : (await engine.infrastructure.failingProbes(at)).map(({ job }) => job);
+
+const NO_JOBS: readonly string[] = [];
+const PROBES_KEPT_MS: Ms = 1000;
+const probesOf = perEngine('failing-probes', () => ({ jobs: NO_JOBS, dueAt: 0 }));
+
+/** All readers share one query at a time, and use the last result while it takes long. */
+const liveFailingJobs = async (engine: StatusServices): Promise<readonly string[]> => {
+  const last = probesOf(engine);
+  if (performance.now() < last.dueAt) return last.jobs;
+  last.dueAt = Infinity;
+  const read = jobsFailingAt(engine, null)
+    .then((jobs) => (last.jobs = jobs.join() === last.jobs.join() ? last.jobs : jobs))
+    .finally(() => (last.dueAt = performance.now() + PROBES_KEPT_MS));
+  return promptOr(read, last.jobs);
+};
+
 /** The snapshot at a past time; null: now. */
 export const snapshot = (engine: StatusServices, at: Ms | null): Snapshot => {
   const shown = alertSnapshot(engine, at);
   return {
     ...shown,
     health: () => (at === null ? liveHealth(engine, shown) : recordedHealth(engine, shown, at)),
+    subjects: async () => {
+      const [state, places, failingJobs] = await Promise.all([
+        shown.state(),
+        shown.places(),
+        at === null ? liveFailingJobs(engine) : promptOr(jobsFailingAt(engine, at), NO_JOBS),
+      ]);
+      return { ...state, places, failingJobs };
+    },
   };
 };

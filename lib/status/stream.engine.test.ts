@@ -126,11 +126,34 @@ test('the stream of a cluster has all of it, whenever it or its alerts change', 
   assert.ok(cluster !== undefined);
   const lost = { ...cluster, status: { ...cluster.status, level: 'lost' as const } };
   assert.equal((await next(250, { clusters: [lost] }))?.cluster?.verdict.level, 'lost');
-  const alert = { state: 'firing', severity: 'critical', cluster: 'x', node: null } as const;
-  const alerted = await next(250, { places: [alert, { ...alert, cluster: 'other' }] });
+  const alert = {
+    state: 'firing',
+    severity: 'critical',
+    clusters: ['x'],
+    machines: [],
+    service: null,
+    isNews: true,
+  } as const;
+  const alerted = await next(250, { places: [alert, { ...alert, clusters: ['other'] }] });
   assert.deepEqual(about(alerted), ['cluster']);
   assert.equal(alerted?.cluster?.summary.firing.critical, 1);
   assert.equal(await next(250, { clusters: [{ ...cluster, status: { ...cluster.status, id: 'y' } }] }), null);
+});
+
+test('an alert changes the status of a node that stays the same', async () => {
+  const next = follow('nodes:x', 'alerted');
+  const id = 'x';
+  await next(0);
+  const alert = {
+    state: 'firing',
+    severity: 'critical',
+    clusters: [],
+    machines: [id],
+    service: null,
+    isNews: true,
+  } as const;
+  assert.deepEqual((await next(250, { places: [alert] }))?.statuses, [[id, 'critical', 'up']]);
+  assert.deepEqual((await next(250, { places: [] }))?.statuses, [[id, 'up']]);
 });
 
 test('the stream of a node has its details whenever they change, and no other node', async () => {

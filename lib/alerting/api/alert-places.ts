@@ -1,15 +1,16 @@
 import type { Projection } from '#lib/events/projection.ts';
 
-import { nodeClusters } from '../node-clusters.ts';
-import { clusterOf } from '../rules/cluster-label.ts';
+import { clustersOf, machinesOf } from '../node-clusters.ts';
 import type { AlertPlace } from '../service/services.ts';
+import { isCriticalNews } from '../told-by-verdict.ts';
 
-/** Reduces alerts to what the alert counts of clusters need. */
+/** Reduces alerts to what the statuses and alert counts of their subjects need. */
 export const placesOf = (projection: Projection): AlertPlace[] =>
-  [...projection.alerts.values()].map(({ state, severity, labels }) => ({
-    state,
-    severity,
-    cluster: clusterOf(labels),
-    node: labels.node ?? null,
-    ...(labels.instance === undefined ? {} : { clusters: nodeClusters(projection, labels) }),
+  [...projection.alerts.values()].map((alert) => ({
+    state: alert.state,
+    severity: alert.severity,
+    clusters: clustersOf(projection, alert.labels),
+    machines: machinesOf(alert.labels),
+    service: alert.labels.service ?? null,
+    isNews: alert.state === 'firing' && isCriticalNews(projection, alert),
   }));

@@ -29,7 +29,7 @@ const livePlaces = async (engine: AlertingServices, at: Ms): Promise<readonly Al
 
 /** Adds alerting to the nodes and clusters of one time. */
 export interface AlertSnapshot extends NodeSnapshot {
-  /** All alerts, reduced to what the alert counts of clusters need. */
+  /** All alerts, reduced to what the statuses and alert counts of their subjects need. */
   places(): Promise<readonly AlertPlace[]>;
   /** Selects from the active alerts and from these resolved ones. */
   alerts(query: ListQuery, resolved?: readonly Listed[]): Promise<Listing<LiveAlert>>;

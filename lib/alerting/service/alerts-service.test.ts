@@ -22,7 +22,9 @@ test('the places of alerts are returned again only when an alert changed, or aft
   await first.advance(5000);
   await eventually('it fires', () => first.states().includes('NodeDown firing'));
   const firing = await placesSince(empty.version);
-  assert.deepEqual(firing?.places, [{ state: 'firing', severity: 'critical', cluster: null, node: 'kv-1' }]);
+  assert.deepEqual(firing?.places, [
+    { state: 'firing', severity: 'critical', clusters: [], machines: ['kv-1'], service: null, isNews: false },
+  ]);
   assert.equal(await placesSince(firing.version), null);
   await first.stop();
 

@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
+
 import { currentContext } from '#lib/alerting/context.ts';
 import type { Matched } from '#lib/alerting/context.ts';
+import { placesOf as alertPlacesOf } from '../api/alert-places.ts';
 import { listAlerts } from '#lib/alerting/listing.ts';
-import { nodeClusters } from '#lib/alerting/node-clusters.ts';
-import { clusterOf } from '#lib/alerting/rules/cluster-label.ts';
 import type { Alert, Rule } from '#lib/alerting/rules/rule.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -36,7 +37,9 @@ export interface AlertsServiceOptions {
 export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsService, 'post'> => {
   const { clock, log, alertOf, notifications, projection } = options;
   let placesVersion = 0;
-  let placesOf: readonly AlertStatus[] = [];
+  let places: readonly AlertPlace[] = [];
+  /** The alerts and clusters that `places` follows from. */
+  let placed: readonly object[] | undefined;
 
   /** The status in the event log, with the value of the last evaluation and the current threshold. */
   const statusNow = (status: AlertStatus): AlertStatus => {
@@ -74,25 +77,18 @@ export const createAlertsService = (options: AlertsServiceOptions): Omit<AlertsS
     },
     places: async (version, at) => {
       await log.settle(at);
-      // The projection is updated in place, but the status of an alert is a new object whenever it changes.
-      const alerts = [...projection().alerts.values()];
-      if (
-        placesVersion === 0 ||
-        alerts.length !== placesOf.length ||
-        alerts.some((status, i) => status !== placesOf[i])
-      ) {
-        placesOf = alerts;
-        placesVersion = Math.max(placesVersion + 1, clock.wall());
+      // The projection is updated in place, but each status in it is a new object whenever it changes.
+      const { alerts, clusters } = projection();
+      const sources = alerts.size === 0 ? [] : [...alerts.values(), ...clusters.values()];
+      if (sources.length !== placed?.length || sources.some((status, i) => status !== placed?.[i])) {
+        placed = sources;
+        const now = alertPlacesOf(projection());
+        if (placesVersion === 0 || !isDeepStrictEqual(now, places)) {
+          places = now;
+          placesVersion = Math.max(placesVersion + 1, clock.wall());
+        }
       }
-      if (version === placesVersion) return null;
-      const places = alerts.map(({ state, severity, labels }): AlertPlace => ({
-        state,
-        severity,
-        cluster: clusterOf(labels),
-        node: labels.node ?? null,
-        ...(labels.instance === undefined ? {} : { clusters: nodeClusters(projection(), labels) }),
-      }));
-      return { version: placesVersion, places };
+      return version === placesVersion ? null : { version: placesVersion, places };
     },
     routed: () => {
       const routing = options.routing();

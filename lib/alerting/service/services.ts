@@ -75,13 +75,14 @@ export interface LiveAlert extends Listed {
   readonly deliveries?: readonly AlertDelivery[];
 }
 
-/** The data that the alert counts of a cluster need. */
-export type AlertPlace = Pick<AlertStatus, 'state' | 'severity'> & {
-  readonly cluster: string | null;
-  readonly node: string | null;
-  /** Only with a label `instance`: the clusters of that node. */
-  readonly clusters?: readonly string[];
-};
+/** What an alert is about, as far as the statuses and alert counts of its subjects need it. */
+export interface AlertPlace extends Pick<AlertStatus, 'state' | 'severity'> {
+  readonly clusters: readonly string[];
+  readonly machines: readonly string[];
+  readonly service: string | null;
+  /** It is critical and fires, and doesn't only repeat a verdict. */
+  readonly isNews: boolean;
+}
 
 export interface ReceiverEdit {
   readonly id: string | null;

@@ -120,6 +120,7 @@ const clusterAt = (
   numbers: PastNumbers,
 ): Omit<LiveCluster, 'mostSuspect'> => {
   const commit = numbers.commit.get(status.id);
+  const writeSeconds = numbers.writeSeconds.get(status.id);
   const written = (number: number | undefined): string | null =>
     number === undefined ? null : String(number);
   const members = status.members.map(({ node }) => {
@@ -145,6 +146,7 @@ const clusterAt = (
   return {
     status,
     observedAt: null,
+    ...(writeSeconds !== undefined && { writeMs: 1000 * writeSeconds }),
     commit:
       commit === undefined
         ? null

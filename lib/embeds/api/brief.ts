@@ -8,11 +8,13 @@ export const MAX_CLUSTERS = 100;
 export const briefCluster = ({
   id,
   name,
+  status,
   verdict,
   quorum,
 }: ClusterRowDto): Omit<EmbedOf<'fleet'>['rows'][number], 'cells'> => ({
   id,
   name,
+  status,
   level: verdict.level,
   quorum:
     quorum === null || verdict.level === 'unknown' ? null : { margin: quorum.margin, voters: quorum.voters },

@@ -2,9 +2,9 @@ import 'server-only';
 
 import { columnKinds, columnsOf, tellingKind } from '#lib/model/clusters/fleet-grid.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
-import { MEMBER_MARKS, shownState } from '#lib/model/clusters/shown.ts';
+import { MEMBER_MARKS, memberMark } from '#lib/model/status.ts';
 import { readNodes } from '#lib/status/read.ts';
-import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
+import type { NodeRowDto } from '#lib/status/schema.ts';
 
 import { briefCluster, MAX_CLUSTERS } from './brief.ts';
 import { readAllClusters } from './headline.ts';
@@ -13,13 +13,6 @@ import type { EmbedOptions } from './options.ts';
 import type { EmbedOf } from './schema.ts';
 
 const MAX_COLUMNS = 5;
-
-const markOf = (node: NodeRowDto, { leader, summary }: ClusterRowDto): (typeof MEMBER_MARKS)[number] => {
-  const state = shownState(node);
-  if (state !== 'up') return state;
-  if (summary.voters.some((voter) => voter.node === node.id && voter.isCutOff)) return 'cut-off';
-  return leader?.state === 'one' && leader.node === node.id ? 'leader' : 'up';
-};
 
 /** The fleet map: how many members of each cluster are in which state, by zone, rack or host. */
 export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>> => {
@@ -46,7 +39,9 @@ export const readFleet = async (options: EmbedOptions): Promise<EmbedOf<'fleet'>
     rows: shown.map((cluster) => {
       const placed = Map.groupBy(members.get(cluster.id) ?? [], columnOf);
       const cells = columns.map(({ name }) => {
-        const marked = Object.groupBy(placed.get(name) ?? [], (node) => markOf(node, cluster));
+        const marked = Object.groupBy(placed.get(name) ?? [], (node) =>
+          memberMark(node.id, node.status, cluster.leader),
+        );
         return MEMBER_MARKS.map((mark) => ({ mark, count: marked[mark]?.length ?? 0 })).filter(
           ({ count }) => count > 0,
         );

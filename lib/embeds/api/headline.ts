@@ -3,7 +3,7 @@ import { currentTitles, textDto } from '#lib/http/dto.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
 import { readOpenIncidents } from '#lib/incidents/api/incidents.ts';
 import type { IncidentDto } from '#lib/incidents/api/schema.ts';
-import { readInfrastructure } from '#lib/infrastructure/api/infrastructure.ts';
+import { readInfrastructure } from '#lib/status/infrastructure.ts';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Translate } from '#lib/messages/translator.ts';
@@ -12,8 +12,8 @@ import { readCritical } from '#lib/status/critical.ts';
 import type { CriticalQuery } from '#lib/status/critical.ts';
 import { readClusters } from '#lib/status/read.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
-import { kindsOf, worstFirst } from '#lib/status/summaries/clusters.ts';
-import { isCritical, UNREAD_CRITICAL, withCritical } from '#lib/status/summaries/critical.ts';
+import { kindsOf, worstFirst, worstVerdict } from '#lib/status/summaries/clusters.ts';
+import { UNREAD_CRITICAL, withCritical } from '#lib/status/summaries/critical.ts';
 import type { Headline } from '#lib/status/summaries/headline.ts';
 import { overviewHeadline } from '#lib/status/summaries/overview.ts';
 
@@ -73,7 +73,7 @@ export const readAllClusters = async (options: EmbedOptions) => {
     clusters,
     exporters.map(({ id }) => id),
   );
-  const sorted = worstFirst(clusters, critical);
+  const sorted = worstFirst(clusters);
   const said = overviewHeadline(
     { clusters, hosts: kinds.hosts, incidents, services },
     options.lang,
@@ -81,8 +81,10 @@ export const readAllClusters = async (options: EmbedOptions) => {
   );
   const headline = {
     ...headlineDto(withCritical(said, critical), options),
-    level: sorted[0]?.verdict.level ?? 'unknown',
+    level: worstVerdict(clusters)?.verdict.level ?? 'unknown',
   };
-  const criticalIds = sorted.flatMap((cluster) => (isCritical(cluster, critical) ? cluster.id : []));
+  const criticalIds = sorted.flatMap(({ id, status, verdict }) =>
+    status === 'critical' && verdict.level === 'healthy' ? id : [],
+  );
   return { at, clusters: sorted, kinds, headline, criticalIds };
 };

@@ -3,18 +3,19 @@ import 'server-only';
 import { uptimeOf } from '#lib/model/clusters/uptime.ts';
 import { iso } from '#lib/http/dto.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
-import { effectOf } from '#lib/model/clusters/finding.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
-import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
+import type { ClusterId } from '#lib/model/clusters/node.ts';
 import { isVariant } from '#lib/model/event-variant.ts';
+import { clusterStatus, isWell, ownStatusOf } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { readCluster, readClusters, readNode, readNodes, readTimeline } from '#lib/status/read.ts';
 import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
 import { availabilityHeadline, maintenanceOf } from '#lib/status/summaries/availability.ts';
 import { consensusHeadline } from '#lib/status/summaries/consensus.ts';
 import { withCritical } from '#lib/status/summaries/critical.ts';
-import { plainHeadline, summaryHeadline } from '#lib/status/summaries/headline.ts';
-import { nodeHeadline, nodesTitle } from '#lib/status/summaries/node.ts';
+import { summaryHeadline } from '#lib/status/summaries/headline.ts';
+import { nodeHeadline, nodesHeadline } from '#lib/status/summaries/node.ts';
 import { servicesHeadline } from '#lib/status/summaries/services.ts';
 
 import { readAlertTimeline, readCurrentAlerts } from './alerts.ts';
@@ -69,11 +70,14 @@ const stripOf = (cluster: ClusterRowDto, lanes: Lanes): ClusterRowDto['summary']
   });
 
 /**
- * The level of a cluster, as far as it is observed. While the monitor is offline, the strip ends earlier, and the last
- * level may no longer be true.
+ * The status or level of a cluster, as far as it is observed. While the monitor is offline, the strip ends earlier, and the
+ * last one may no longer be true.
  */
-export const observedLevel = (level: Level, strip: ClusterRowDto['summary']['strip'], at: string): Level =>
-  strip.at(-1)?.to === at ? level : 'unknown';
+export const observed = <Last extends Status>(
+  last: Last,
+  strip: ClusterRowDto['summary']['strip'],
+  at: string,
+): Last | 'unknown' => (strip.at(-1)?.to === at ? last : 'unknown');
 
 /** Replaces the status strip of each cluster with one over the requested range. */
 const withStrips = (clusters: readonly ClusterRowDto[], lanes: Lanes): ClusterRowDto[] =>
@@ -84,17 +88,13 @@ const withStrips = (clusters: readonly ClusterRowDto[], lanes: Lanes): ClusterRo
 
 const clusterOf = async (options: EmbedOptions): Promise<ClusterId> => (await rowOf(options)).id;
 
-const healthyOfAll = (
-  clusters: readonly ClusterRowDto[],
-  criticalIds: readonly string[],
-): EmbedOf<'overview'>['kinds']['checks'] => ({
-  healthy: clusters.filter(({ id, verdict }) => verdict.level === 'healthy' && !criticalIds.includes(id))
-    .length,
+const healthyOfAll = (clusters: readonly ClusterRowDto[]): EmbedOf<'overview'>['kinds']['checks'] => ({
+  healthy: clusters.filter(({ status }) => isWell(status)).length,
   total: clusters.length,
 });
 
 const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>> => {
-  const [{ at, clusters, kinds, headline, criticalIds }, { counts }] = await Promise.all([
+  const [{ at, clusters, kinds, headline, criticalIds }, { counts, statuses }] = await Promise.all([
     readAllClusters(options),
     readNodes({ ...readOptions(options), limit: 1 }),
   ]);
@@ -105,16 +105,11 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
     headline,
     criticalIds,
     kinds: {
-      clusters: healthyOfAll(
-        kinds.clusters.filter((each) => !kinds.hosts.includes(each)),
-        criticalIds,
-      ),
-      checks: healthyOfAll(
-        kinds.checks.filter((each) => !kinds.hosts.includes(each)),
-        criticalIds,
-      ),
+      clusters: healthyOfAll(kinds.clusters.filter((each) => !kinds.hosts.includes(each))),
+      checks: healthyOfAll(kinds.checks.filter((each) => !kinds.hosts.includes(each))),
     },
     counts,
+    statuses,
     clusters: withStrips(clusters, lanes),
   };
 };
@@ -138,13 +133,16 @@ const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => 
   const rows = clusters.map((cluster): EmbedOf<'uptime'>['clusters'][number] => {
     const strip = stripOf(cluster, lanes);
     const { share, observedMs, outages } = uptimeIn(lanes, cluster.id);
-    const level = observedLevel(cluster.verdict.level, strip, at);
+    const level = observed(cluster.verdict.level, strip, at);
+    const planned = maintenanceOf(cluster, level);
+    const own = observed(clusterStatus(cluster.verdict), strip, at);
     return {
       id: cluster.id,
       name: cluster.name,
       level,
-      ...(level !== 'unknown' && effectOf(cluster.verdict) === 'stops-some-writes' && { isPartlyLost: true }),
-      ...maintenanceOf(cluster, level),
+      availability: planned.maintenance === undefined ? own : 'maintenance',
+      ...(own === 'partly-lost' && { isPartlyLost: true }),
+      ...planned,
       strip,
       uptime: share,
       observedMs,
@@ -192,13 +190,16 @@ const readStatusPage = async (options: EmbedOptions): Promise<EmbedOf<'status'>>
 };
 
 const criticalHeadline = async (
-  { id, verdict }: Pick<ClusterRowDto, 'id' | 'verdict'>,
+  cluster: Pick<ClusterRowDto, 'id' | 'verdict' | 'status' | 'ownStatus'>,
   options: EmbedOptions,
 ): Promise<{ headline?: HeadlineDto }> => {
-  const critical = await criticalFor(options, { cluster: id });
+  const critical = await criticalFor(options, { cluster: cluster.id });
   if (critical.count + critical.probes.length === 0) return {};
   return {
-    headline: headlineDto(withCritical(summaryHeadline(verdict.level, verdict.summary), critical), options),
+    headline: headlineDto(
+      withCritical(summaryHeadline(ownStatusOf(cluster), cluster.verdict.summary), critical),
+      options,
+    ),
   };
 };
 
@@ -272,11 +273,8 @@ const readSuspicion = async (options: EmbedOptions): Promise<EmbedOf<'suspicion'
     counts: mostSuspect.counts,
   } as const;
   if (options.node === null) {
-    const { counts, nodes } = mostSuspect;
-    const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-    const mark = (['down', 'suspect'] as const).find((state) => counts[state] > 0) ?? 'up';
-    const headline = headlineDto(plainHeadline(mark, nodesTitle(counts.up, total)), options);
-    return { ...common, headline, nodes, node: null };
+    const headline = headlineDto(nodesHeadline(mostSuspect.statuses), options);
+    return { ...common, headline, nodes: mostSuspect.nodes, node: null };
   }
   const row = mostSuspect.nodes.find((each) => each.id === options.node);
   if (row === undefined)

@@ -5,7 +5,7 @@ import { instant, TextSchema } from '#lib/http/schema.ts';
 import { IncidentSchema } from '#lib/incidents/api/schema.ts';
 import { InfrastructureSchema } from '#lib/infrastructure/api/schema.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
-import { MEMBER_MARKS } from '#lib/model/clusters/shown.ts';
+import { MEMBER_MARKS } from '#lib/model/status.ts';
 import { UNITS } from '#lib/model/series/unit.ts';
 import { MatrixSeriesSchema } from '#lib/query/api/schema.ts';
 import { RiskSchema, RisksSchema } from '#lib/risks/api/schema.ts';
@@ -63,6 +63,8 @@ const frame = {
 const availability = z.array(
   ClusterRowSchema.pick({ id: true, name: true }).extend({
     level: z.enum(LEVELS),
+    /** The next two and `level` in one word. Unlike a status, it says nothing of alerts. */
+    availability: ClusterRowSchema.shape.status,
     /** Some of its writes fail. */
     isPartlyLost: z.literal(true).optional(),
     /** Some of its nodes are in maintenance, or it is `down` for it. Absent: none is, or something has failed besides. */
@@ -130,7 +132,7 @@ const alertRows = z.array(
   }),
 );
 
-const briefCluster = ClusterRowSchema.pick({ id: true, name: true }).extend({
+const briefCluster = ClusterRowSchema.pick({ id: true, name: true, status: true }).extend({
   level: z.enum(LEVELS),
   quorum: ClusterRowSchema.shape.quorum.unwrap().pick({ margin: true, voters: true }).nullable(),
 });
@@ -143,6 +145,7 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     ...allClusters,
     kinds,
     counts: NodesSchema.shape.counts,
+    statuses: NodesSchema.shape.statuses,
     clusters: z.array(ClusterRowSchema),
   }),
   z.object({ panel: z.literal('status'), ...frame, headline, clusters: availability, ...publicIncidents }),
@@ -294,6 +297,7 @@ export const EmbedSchema = z.discriminatedUnion('panel', [
     ...allClusters,
     kinds,
     counts: NodesSchema.shape.counts,
+    statuses: NodesSchema.shape.statuses,
     total: z.number(),
     healthy: z.number(),
     rows: z.array(

@@ -7,23 +7,20 @@ import { cachedBody } from '#lib/http/response-cache.ts';
 import type { SharedBody } from '#lib/http/shared-body.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { Lang } from '#lib/messages/lang.ts';
-import { effectOf } from '#lib/model/clusters/finding.ts';
+import { shapeOf } from '#lib/model/state-shapes.ts';
+import type { Tone } from '#lib/model/state-shapes.ts';
+import { STATUS_WORD } from '#lib/model/status.ts';
 import { toMarkup } from '#lib/model/strings/markup.ts';
-import type { Level } from '#lib/model/clusters/node.ts';
+import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import { readEmbed, requireToken } from '../api/embed.ts';
 import { embedOptions } from '../api/options.ts';
-import { observedLevel } from '../api/panels.ts';
+import { observed } from '../api/panels.ts';
 import { embedContent } from '../api/token.ts';
 
 /** The inks of the light theme: white text on them has a contrast of at least 4.5. */
-const FILLS: Readonly<Record<Level, string>> = {
-  healthy: '#17649f',
-  degraded: '#895404',
-  'at-risk': '#895404',
-  lost: '#95030b',
-  unknown: '#5f6064',
-};
+const FILLS: Readonly<Partial<Record<Tone, string>>> = { ok: '#17649f', suspect: '#895404', down: '#95030b' };
+const OTHER_FILL = '#5f6064';
 const HEIGHT = 20;
 const PADDING = 6;
 const LATIN_WIDTH = 6.6;
@@ -50,20 +47,24 @@ const badge = (name: string, state: string, fill: string): string => {
 `;
 };
 
+/** The badge of a cluster or check at a time. */
+export const badgeOf = (
+  { name, title = name, status, summary }: ClusterRowDto,
+  at: string,
+  lang: Lang,
+): string => {
+  const shown = observed(status, summary.strip, at);
+  const word = renderText({ code: STATUS_WORD[shown], params: {} }, lang);
+  return badge(title, word, FILLS[shapeOf(shown).tone] ?? OTHER_FILL);
+};
+
 const drawBadge = async (query: URLSearchParams, lang: Lang): Promise<string> => {
   const data = await readEmbed('cluster', query, lang);
   if (data.panel !== 'cluster') throw new Error(`the panel is ${data.panel}`); // for the type
-  const { name, title = name, verdict, summary } = data.cluster;
-  const level = observedLevel(verdict.level, summary.strip, data.at);
-  const isPartlyLost = level !== 'unknown' && effectOf(verdict) === 'stops-some-writes';
-  const state = renderText(
-    { code: isPartlyLost ? 'incidents.partly-lost' : `ui.level.${level}`, params: {} },
-    lang,
-  );
-  return badge(title, state, FILLS[isPartlyLost ? 'lost' : level]);
+  return badgeOf(data.cluster, data.at, lang);
 };
 
-/** The state of one cluster as an image, for the same token as its panel. */
+/** The status of one cluster as an image, for the same token as its panel. */
 export const readBadge = (request: RequestOutline): Promise<SharedBody> => {
   const query = queryOf(request);
   const lang = langOf(request, query);

@@ -6,9 +6,9 @@ import type { Translate } from '#lib/messages/translator.ts';
 import { visible } from '#lib/messages/visible.ts';
 import { withOutages } from '#lib/model/clusters/availability.ts';
 import { namesWithin } from '#lib/model/clusters/member-name.ts';
-import { shownState } from '#lib/model/clusters/shown.ts';
 import { alertMark, bandOf, levelBands, shapeOf } from '#lib/model/state-shapes.ts';
 import type { Band, Tone } from '#lib/model/state-shapes.ts';
+import { STATUS_WORD, statusRank } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 import { namesBy } from '#lib/model/titles.ts';
 import type { NameOf } from '#lib/model/titles.ts';
@@ -18,7 +18,7 @@ import { riskFigure } from '#lib/status/summaries/risks.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
 import { embedProblem } from '../api/options.ts';
-import { observedLevel } from '../api/panels.ts';
+import { observed } from '../api/panels.ts';
 import type { EmbedDto, EmbedOf, HeadlineDto } from '../api/schema.ts';
 import { zonedText } from './zoned-text.ts';
 
@@ -64,7 +64,7 @@ interface Writer {
 const said = ({ mark, title, cause, names, within }: HeadlineDto, t: Writer): Omit<Section, 'title'> => {
   const nameOf = within === undefined ? t.nameOf : namesWithin(t.nameOf, within, names);
   return {
-    tone: toneOf(mark === 'cut-off' ? 'down' : mark),
+    tone: toneOf(mark),
     sentence: [title, ...cause].map(({ code, params }) => t(code, params, nameOf)).join(' '),
   };
 };
@@ -73,8 +73,8 @@ const uptimeSection = ({ headline, clusters, at }: EmbedOf<'uptime' | 'status'>,
   title: t('embed.panel.uptime'),
   ...said(headline, t),
   rows: [
-    ...clusters.map(({ name, level, isPartlyLost, maintenance, strip, outages, uptime }): Row => ({
-      tone: maintenance === undefined ? toneOf(isPartlyLost ? 'lost' : level) : 'maintenance',
+    ...clusters.map(({ name, availability, strip, outages, uptime }): Row => ({
+      tone: toneOf(availability),
       name,
       middle: levelBands(withOutages(strip, outages)),
       // Rounded down, so that 100 % means that there was no outage.
@@ -126,9 +126,9 @@ const incidentsSection = (
   };
 };
 
-const clusterRow = ({ name, verdict, summary }: ClusterRowDto, at: string, t: Writer): Row => {
-  const level = observedLevel(verdict.level, summary.strip, at);
-  return { tone: toneOf(level), name, middle: levelBands(summary.strip), value: t(`ui.level.${level}`) };
+const clusterRow = ({ name, status, summary }: ClusterRowDto, at: string, t: Writer): Row => {
+  const shown = observed(status, summary.strip, at);
+  return { tone: toneOf(shown), name, middle: levelBands(summary.strip), value: t(STATUS_WORD[shown]) };
 };
 
 /** What broke, and what the cluster can still do. */
@@ -137,7 +137,8 @@ const verdictOf = (
     headline,
     cluster: {
       name,
-      verdict: { level, summary },
+      status,
+      verdict: { summary },
     },
   }: EmbedOf<'cluster' | 'topology'>,
   t: Writer,
@@ -145,7 +146,7 @@ const verdictOf = (
   title: name,
   ...said(
     headline ?? {
-      mark: level,
+      mark: status,
       title: summary.title,
       cause: [...summary.impact, ...summary.cause],
       names: [],
@@ -164,12 +165,12 @@ const topologySection = (data: EmbedOf<'topology'>, t: Writer): Section => ({
       value: t('embed.image.broken-link'),
     })),
     ...data.cluster.members
-      .toSorted((a, b) => Number(a.state === 'up') - Number(b.state === 'up'))
-      .map(({ node, role, ...each }) => ({
-        tone: toneOf(shownState(each)),
+      .toSorted((a, b) => statusRank(a.status) - statusRank(b.status))
+      .map(({ node, role, status }) => ({
+        tone: toneOf(status),
         name: node,
         middle: t(`ui.role.${role}`),
-        value: t(`ui.state.${shownState(each)}`),
+        value: t(STATUS_WORD[status]),
       })),
   ],
 });
@@ -177,8 +178,8 @@ const topologySection = (data: EmbedOf<'topology'>, t: Writer): Section => ({
 const leaderSection = ({ headline, cluster, lanes }: EmbedOf<'leader'>, t: Writer): Section => ({
   title: cluster.name,
   ...said(headline, t),
-  rows: cluster.members.map(({ node, role, ...each }) => ({
-    tone: toneOf(shownState(each)),
+  rows: cluster.members.map(({ node, role, status }) => ({
+    tone: toneOf(status),
     name: node,
     middle: (lanes.find(({ subject }) => subject === `${cluster.id}/${node}`)?.segments ?? []).flatMap(
       (segment) => (segment.value === 'unknown' ? [] : bandOf(segment, segment.value)),
@@ -189,11 +190,11 @@ const leaderSection = ({ headline, cluster, lanes }: EmbedOf<'leader'>, t: Write
 
 const suspicionSection = ({ headline, nodes, node }: EmbedOf<'suspicion'>, t: Writer): Section => {
   const rows = nodes.map((row) => {
-    const { state, text } = suspicionOf(row);
+    const { text } = suspicionOf(row);
     return {
-      tone: toneOf(state),
+      tone: toneOf(row.status),
       name: row.title ?? row.name,
-      middle: t(`ui.state.${state}`),
+      middle: t(STATUS_WORD[row.status]),
       value: t(text.code, text.params),
     };
   });
@@ -260,16 +261,16 @@ const fleetSection = (data: EmbedOf<'fleet' | 'brief-overview'>, t: Writer): Sec
     cells.flatMap(([worst], i) =>
       worst === undefined || worst.mark === 'up' || worst.mark === 'leader'
         ? []
-        : `${places[i]}: ${worst.count} ${t(worst.mark === 'cut-off' ? 'grid.cut-off' : `ui.state.${worst.mark}`)}`,
+        : `${places[i]}: ${worst.count} ${t(STATUS_WORD[worst.mark])}`,
     );
   return {
     title: t(data.panel === 'fleet' ? 'embed.panel.fleet' : 'ui.overview'),
     ...said(data.headline, t),
     rows: data.rows.slice(0, MAX_ROWS).map((row) => ({
-      tone: toneOf(data.criticalIds.includes(row.id) ? 'critical' : row.level),
+      tone: toneOf(row.status),
       name: row.name,
       middle: 'cells' in row ? troubles(row.cells).join(', ') : levelBands(row.strip),
-      value: t(data.criticalIds.includes(row.id) ? 'alerts.critical' : `ui.level.${row.level}`),
+      value: t(STATUS_WORD[row.status]),
     })),
     notes: moreOf(data.total - MAX_ROWS, t),
   };
@@ -280,12 +281,12 @@ const servicesSection = ({ headline, calls, workloads }: EmbedOf<'services'>, t:
   ...said(headline, t),
   rows: [
     ...workloads
-      .filter(({ isDegraded }) => isDegraded)
-      .map(({ name, ready, desired }): Row => ({
-        tone: ready === 0 ? 'down' : 'suspect',
+      .filter(({ isDegraded, status }) => isDegraded || status === 'critical')
+      .map(({ name, ready, desired, isDegraded, status }): Row => ({
+        tone: toneOf(status),
         name,
         middle: '',
-        value: t('services.replicas', { ready, desired }),
+        value: isDegraded ? t('services.replicas', { ready, desired }) : t(STATUS_WORD[status]),
       })),
     ...calls.map(({ from, to, isFailing, currentErrorShare: share, requestsPerSecond }): Row => ({
       tone: isFailing ? 'suspect' : requestsPerSecond === null ? 'unknown' : 'ok',

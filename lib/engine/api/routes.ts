@@ -25,7 +25,7 @@ import type { Route } from '#lib/http/route.ts';
 import { incidentRoutes } from '#lib/incidents/api/routes.ts';
 import { kubernetesRoutes } from '#lib/kubernetes/api/routes.ts';
 import { riskRoutes } from '#lib/risks/api/routes.ts';
-import { infrastructureRoutes } from '#lib/infrastructure/api/routes.ts';
+import { infrastructureRoutes } from '#lib/status/infrastructure-routes.ts';
 import { pushRoutes } from '#lib/ingest/api/routes.ts';
 import { lokiRoutes } from '#lib/logs/api/loki/routes.ts';
 import { tailRoute } from '#lib/logs/api/loki/tail.ts';

@@ -692,6 +692,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
       timeToDownSeconds: empty,
       commit: empty,
       peerRttSeconds: empty,
+      writeSeconds: empty,
       commitIndex: empty,
       appliedIndex: empty,
       lag: empty,

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+import { withStatus } from '#lib/http/schema.ts';
+
 /** Schema of `/api/infrastructure`. Everything comes from metrics; null means that there are none at the moment. */
 
 const share = z.number().nullable();
@@ -34,6 +36,7 @@ const WorkloadSchema = z.object({
   ready: z.number().nullable(),
   /** Whether replicas have been missing for two minutes, or none is ready. */
   isDegraded: z.boolean(),
+  ...withStatus,
 });
 export type WorkloadDto = z.infer<typeof WorkloadSchema>;
 

@@ -16,6 +16,8 @@ export interface PastNumbers {
   readonly commit: ReadonlyMap<ClusterId, { readonly index: number; readonly advancing: boolean }>;
   /** The longest round-trip time between members. */
   readonly peerRttSeconds: ReadonlyMap<ClusterId, number>;
+  /** How long the last write check took, if it succeeded. */
+  readonly writeSeconds: ReadonlyMap<ClusterId, number>;
   /** Keyed by `cluster/node`, like the fields below. */
   readonly commitIndex: ReadonlyMap<string, number>;
   readonly appliedIndex: ReadonlyMap<string, number>;
@@ -52,6 +54,7 @@ export const numbersAt = async (select: SelectSeries, at: Ms): Promise<PastNumbe
   };
   const collectValues = (name: string, key: KeyOf): Promise<ReadonlyMap<string, number>> =>
     collect(name, key, ({ value }) => value);
+  const written = await collectValues('quorate_cluster_write_check_success', byCluster);
   return {
     phi: await collectValues('quorate_node_suspicion_phi', byNode),
     downLimit: await collectValues('quorate_node_down_limit_phi', byNode),
@@ -67,6 +70,9 @@ export const numbersAt = async (select: SelectSeries, at: Ms): Promise<PastNumbe
       advancing: before.some((sample) => !sample.stale && sample.value < newest.value),
     })),
     peerRttSeconds: await collectValues('quorate_cluster_peer_rtt_seconds', byCluster),
+    writeSeconds: await collectValues('quorate_cluster_write_check_duration_seconds', ({ cluster = '' }) =>
+      written.get(cluster) === 1 ? cluster : null,
+    ),
     commitIndex: await collectValues('quorate_member_commit_index', byMember),
     appliedIndex: await collectValues('quorate_member_applied_index', byMember),
     lag: await collectValues('quorate_member_applied_lag', byMember),

@@ -8,7 +8,7 @@ export type ShownState = NodeState | 'maintenance' | 'degraded';
 export const hasCondition = (flags: readonly unknown[] = []): boolean =>
   flags.includes('degraded') || flags.includes('unstable');
 
-/** What pages call a node or a member. In maintenance, it is expected to be away. */
+/** What the failure detector says of a node. In maintenance, it is expected to be away. */
 export const shownState = (node: {
   readonly state: NodeState;
   readonly flags?: readonly NodeFlag[];
@@ -17,17 +17,6 @@ export const shownState = (node: {
 }): ShownState => {
   if ((node.isMaintained ?? node.flags?.includes('maintenance')) === true) return 'maintenance';
   return node.state === 'up' && (node.isDegraded ?? hasCondition(node.flags)) ? 'degraded' : node.state;
-};
-
-/** For sorting nodes worst first. */
-export const STATE_RANK: Readonly<Record<ShownState, number>> = {
-  down: 0,
-  suspect: 1,
-  recovering: 2,
-  degraded: 3,
-  unknown: 4,
-  maintenance: 5,
-  up: 6,
 };
 
 interface Verdict extends Judged {
@@ -74,28 +63,3 @@ export const shownValue = ({
   if (tellsOfMaintenance(detail)) return 'maintenance';
   return value === 'up' && Array.isArray(detail.flags) && hasCondition(detail.flags) ? 'degraded' : value;
 };
-
-/** How many nodes pages show in a state. In the counts of the API, degraded nodes are up, too. */
-export const shownCount = (
-  {
-    nodes,
-    degradedNodes = 0,
-  }: {
-    readonly nodes: Readonly<Record<Exclude<ShownState, 'degraded'>, number>>;
-    readonly degradedNodes?: number | undefined;
-  },
-  state: ShownState,
-): number => (state === 'degraded' ? degradedNodes : nodes[state] - (state === 'up' ? degradedNodes : 0));
-
-/** How the fleet map marks members, worst first. */
-export const MEMBER_MARKS = [
-  'down',
-  'cut-off',
-  'suspect',
-  'recovering',
-  'degraded',
-  'unknown',
-  'maintenance',
-  'leader',
-  'up',
-] as const;

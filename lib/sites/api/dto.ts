@@ -1,4 +1,7 @@
 import type { Lang } from '#lib/messages/lang.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
+import { withAlerts } from '#lib/model/status.ts';
+import type { Status } from '#lib/model/status.ts';
 
 import { NO_COUNTS, totalOf } from '../ranking.ts';
 import type { RatedSite } from '../ranking.ts';
@@ -27,12 +30,21 @@ const itemDto = <T extends Item>(site: RatedSite, kind: keyof typeof PAGES, item
   };
 };
 
+/** For a site, and for the clusters of one whose release reports no status. */
+const statusOfLevel = ({ level, isPlanned }: { level: Level; isPlanned?: boolean | undefined }): Status =>
+  isPlanned === true ? 'maintenance' : level;
+
 export const siteRowDto = (site: RatedSite, lang: Lang, clusters = CLUSTERS_IN_ROW): SiteRowDto => {
   const { name, state, level, url, counts, summary } = site;
   const ageMs = site.ageMs === null ? null : Math.round(site.ageMs);
+  const own = state === 'current' ? (summary?.clusters ?? []) : [];
+  // Beside a fault, the count may be of the alerts that only repeat it.
+  const isCritical =
+    own.some(({ status }) => status === 'critical') || (level === 'healthy' && counts.alerts.critical > 0);
   return {
     name,
     state,
+    status: withAlerts(statusOfLevel(site), isCritical).status,
     level,
     ...(site.isPlanned && { isPlanned: true }),
     ageMs,
@@ -41,6 +53,7 @@ export const siteRowDto = (site: RatedSite, lang: Lang, clusters = CLUSTERS_IN_R
     counts,
     clusters: (summary?.clusters ?? []).slice(0, clusters).map((cluster) => ({
       ...itemDto(site, 'clusters', cluster, lang),
+      status: state === 'current' ? (cluster.status ?? statusOfLevel(cluster)) : 'unknown',
       ...(state === 'current' ? {} : { level, isPlanned: false, ageMs: ageMs ?? 0 }),
     })),
   };

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { LEVELS } from '#lib/model/clusters/node.ts';
+import { STATUSES } from '#lib/model/status.ts';
 
 import { SITE_STATES } from '../contact.ts';
 import { CountsSchema } from '../report.ts';
@@ -20,7 +21,8 @@ const item = z.object({
 });
 /** Only maintenance keeps it from being healthy. */
 const isPlanned = z.boolean().optional();
-const cluster = item.extend({ level, isPlanned });
+const status = z.enum(STATUSES);
+const cluster = item.extend({ level, isPlanned, status });
 const problem = item.extend({ severity: z.enum(['critical', 'warning', 'info']) });
 export type SiteItemDto = z.infer<typeof cluster> | z.infer<typeof problem>;
 
@@ -30,6 +32,8 @@ const row = z.object({
   /** That of its worst cluster. Like all its clusters and nodes, it is `unknown` unless the state is `current`. */
   level,
   isPlanned,
+  /** The same, with its critical alerts. */
+  status,
   /** Since its state was last known; null: never, or before the hub started. */
   ageMs: z.number().nullable(),
   url: z.string().nullable(),

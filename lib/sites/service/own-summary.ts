@@ -1,4 +1,3 @@
-import { alertSnapshot } from '#lib/alerting/api/snapshot.ts';
 import { textDto } from '#lib/http/dto.ts';
 import { readIncidents } from '#lib/incidents/api/incidents.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
@@ -10,6 +9,7 @@ import { whyUnhealthy } from '#lib/status/health.ts';
 import { readStatus, sortClusters } from '#lib/status/read.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { live } from '#lib/status/services.ts';
+import { snapshot } from '#lib/status/snapshot.ts';
 
 import { maintenanceIn, NO_COUNTS } from '../ranking.ts';
 import { baseUrlOf, LISTED, shortened } from '../report.ts';
@@ -33,10 +33,10 @@ const textOf = ({ verdict }: ClusterRowDto): Item['text'] => {
 /** What this instance knows; null: its detection or alerting doesn't work. @throws if a thread doesn't respond */
 export const readOwnSummary = async (): Promise<OwnSummary | null> => {
   const engine = live();
-  const now = alertSnapshot(engine, null);
+  const now = snapshot(engine, null);
   const [status, state, firing, open] = await Promise.all([
     readStatus({ lang: 'en' }),
-    now.state(),
+    now.subjects(),
     now.alerts({
       ids: null,
       cluster: null,
@@ -74,7 +74,7 @@ export const readOwnSummary = async (): Promise<OwnSummary | null> => {
   }
   const clusters = sortClusters(state)
     .slice(0, LISTED.clusters)
-    .map((cluster) => clusterRowDto(cluster, { ...state, places: [], strips: new Map() }, 'en'));
+    .map((cluster) => clusterRowDto(cluster, { ...state, strips: new Map() }, 'en'));
   const incidents = open.incidents
     .toSorted((a, b) => Number(b.severity === 'critical') - Number(a.severity === 'critical'))
     .slice(0, LISTED.incidents);
@@ -85,6 +85,7 @@ export const readOwnSummary = async (): Promise<OwnSummary | null> => {
     clusters: clusters.map((cluster) => ({
       id: shortened(cluster.id),
       name: shortened(cluster.title ?? cluster.name),
+      status: cluster.status,
       level: cluster.verdict.level,
       ...(isPlanned(cluster.verdict) && { isPlanned: true }),
       text: textOf(cluster),

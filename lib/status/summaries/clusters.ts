@@ -4,30 +4,37 @@ import { message } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 import { verdictRank } from '#lib/model/clusters/shown.ts';
 import { isFleet } from '#lib/model/clusters/size.ts';
-import type { CriticalDto } from '#lib/status/critical-schema.ts';
+import { isWell, statusRank } from '#lib/model/status.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
 
-import { isCritical } from './critical.ts';
-
 const hasPeers = ({ quorum }: ClusterRowDto): boolean => (quorum?.voters ?? 0) > 1;
 
-/** Sorts clusters worst first. Within a level, those with a diagnosis come first, then those with something critical, then those with several voters. */
-export const worstFirst = (clusters: readonly ClusterRowDto[], critical?: CriticalDto): ClusterRowDto[] =>
+/** Sorts clusters worst first. Within a status, those with a worse verdict or a diagnosis come first, then those with several voters. */
+export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] =>
   clusters.toSorted(
     (a, b) =>
+      statusRank(a.status) - statusRank(b.status) ||
       verdictRank(a.verdict) - verdictRank(b.verdict) ||
       Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
-      Number(isCritical(b, critical)) - Number(isCritical(a, critical)) ||
       Number(!hasPeers(a)) - Number(!hasPeers(b)) ||
       Number(a.quorum === null) - Number(b.quorum === null) ||
       compareNaturally(a.title ?? a.name, b.title ?? b.name),
   );
 
-/** Whether something is wrong with a cluster. */
+/** The cluster with the worst verdict, which a headline tells of beside the critical alerts. */
+export const worstVerdict = (clusters: readonly ClusterRowDto[]): ClusterRowDto | undefined =>
+  worstFirst(clusters).sort(
+    (a, b) => verdictRank(a.verdict) - verdictRank(b.verdict) || Number(hasNews(b)) - Number(hasNews(a)),
+  )[0];
+
+/** Whether the verdict on a cluster says that something is wrong. */
 export const hasNews = ({ verdict }: ClusterRowDto): boolean =>
   verdict.level !== 'healthy' || verdict.diagnosis !== null;
+
+/** Whether a cluster must be listed even if others are left out. */
+export const standsOut = (cluster: ClusterRowDto): boolean => !isWell(cluster.status) || hasNews(cluster);
 
 /** The number of its nodes. */
 export const sizeOf = ({ summary }: ClusterRowDto): number =>
@@ -62,7 +69,7 @@ export const kindsOf = (all: readonly ClusterRowDto[], exporters: readonly strin
     byCluster.get(cluster.id)?.length === sizeOf(cluster);
   const kinds = Object.groupBy(all, (cluster): keyof Kinds => {
     const { critical, warning } = cluster.summary.firing;
-    const isCalm = !hasNews(cluster) && critical + warning === 0;
+    const isCalm = !standsOut(cluster) && critical + warning === 0;
     if (isCalm && isOfHosts(cluster)) return 'hosts';
     return isCheck(cluster) ? 'checks' : 'clusters';
   });

@@ -1,5 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
+import { ownStatusOf } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
@@ -61,10 +62,10 @@ export const leaderSentences = ({
 /** Who leads while all is well. Otherwise what is wrong, and who leads after that. */
 export const consensusHeadline = (cluster: ClusterDto): Headline => {
   const { level, summary, diagnosis } = cluster.verdict;
-  const { title, cause, names } = summaryHeadline(level, summary);
+  const { mark, title, cause, names } = summaryHeadline(ownStatusOf(cluster), summary);
   const sentences = leaderSentences(cluster);
   const [first, ...rest] = sentences;
-  const common = { mark: level, names: [cluster.name, ...names, ...cluster.members.map(({ node }) => node)] };
+  const common = { mark, names: [cluster.name, ...names, ...cluster.members.map(({ node }) => node)] };
   return level === 'healthy' && diagnosis === null && first !== undefined
     ? { ...common, title: first, cause: [...rest, ...cause] }
     : { ...common, title, cause: [...sentences, ...cause] };

@@ -1,8 +1,8 @@
 import { message } from '#lib/messages/message.ts';
 import { PROBE_ALERT } from '#lib/model/probes.ts';
+import { isWell, STATUSES, withAlerts } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { CriticalDto } from '#lib/status/critical-schema.ts';
-import type { ClusterRowDto } from '#lib/status/schema.ts';
 
 import type { Headline } from './headline.ts';
 
@@ -11,10 +11,7 @@ type Mark = Headline['mark'];
 export const NOTHING_CRITICAL: CriticalDto = { count: 0, alerts: [], probes: [] };
 export const UNREAD_CRITICAL: CriticalDto = { ...NOTHING_CRITICAL, unread: 'alerts' };
 
-const OUTAGES: ReadonlySet<Mark> = new Set(['lost', 'at-risk', 'down', 'cut-off', 'critical']);
-
-/** Whether a headline says that all is well, which it mustn't beside anything critical. */
-export const isWell = (mark: Mark): boolean => mark === 'healthy' || mark === 'up';
+const OUTAGES: ReadonlySet<Mark> = new Set(['lost', 'partly-lost', 'at-risk', 'down', 'cut-off', 'critical']);
 
 const alertsSentence = ({ count, alerts: [first] }: CriticalDto): Text[] => {
   if (first === undefined) return [];
@@ -46,27 +43,24 @@ export const criticalTitle = (mark: Mark, critical: CriticalDto): Text | null =>
   return [...alertsSentence(critical), ...probesSentence(critical)][0] ?? doubt;
 };
 
-/** The mark beside that title. */
-export const criticalMark = ({ count, probes }: CriticalDto): 'critical' | 'unknown' =>
-  count + probes.length > 0 ? 'critical' : 'unknown';
+/** The mark of a headline with what is critical. For one subject, that is its status. */
+export const criticalMark = (mark: Mark, { count, probes, unread }: CriticalDto): Mark => {
+  const isCritical = count + probes.length > 0;
+  if (!isCritical) return unread !== undefined && isWell(mark) ? 'unknown' : mark;
+  const own = STATUSES.find((status) => status === mark);
+  return own === undefined ? 'critical' : withAlerts(own, isCritical).status;
+};
 
 /** The headline of a panel with what is critical. It has the names of alerts, but not their texts, which may be private. */
 export const withCritical = (headline: Headline, critical: CriticalDto): Headline => {
   const said = [...alertsSentence(critical), ...probesSentence(critical)];
   const names = [...headline.names, ...critical.alerts.flatMap(({ subject }) => subject ?? [])];
   const title = criticalTitle(headline.mark, critical);
-  if (title === null) return { ...headline, cause: [...headline.cause, ...said], names };
+  const mark = criticalMark(headline.mark, critical);
+  if (title === null) return { ...headline, mark, cause: [...headline.cause, ...said], names };
   const each = (critical.count > 1 ? critical.alerts : []).map(({ rule, subject }) =>
     subject === null ? message('alert.firing', { rule }) : message('alert.firing.of', { rule, subject }),
   );
   const verdict = isWell(headline.mark) ? [] : [headline.title, ...headline.cause];
-  return { mark: criticalMark(critical), title, cause: [...each, ...said.slice(1), ...verdict], names };
+  return { mark, title, cause: [...each, ...said.slice(1), ...verdict], names };
 };
-
-/** Whether the row of a healthy cluster or check must show that something of it is critical. */
-export const isCritical = (
-  { id, verdict, summary }: ClusterRowDto,
-  { probes }: Pick<CriticalDto, 'probes'> = NOTHING_CRITICAL,
-): boolean =>
-  verdict.level === 'healthy' &&
-  (summary.firing.critical > 0 || probes.some(({ cluster }) => cluster === id));

@@ -1,22 +1,9 @@
 import type { SummaryDto } from '#lib/events/api/schema.ts';
-import { LEVELS } from '#lib/model/clusters/node.ts';
+import { STATUSES } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 
-/** What a headline's glyph stands for: a level, the state of a node, or what `alertMark` and `riskMark` say. */
-export const HEADLINE_MARKS = [
-  ...LEVELS,
-  'up',
-  'suspect',
-  'down',
-  'recovering',
-  'cut-off',
-  'maintenance',
-  'critical',
-  'warning',
-  'pending',
-  'suppressed',
-  'risk',
-] as const;
+/** What a headline's glyph stands for: a status, or what `alertMark` and `riskMark` say. */
+export const HEADLINE_MARKS = [...STATUSES, 'warning', 'pending', 'suppressed', 'risk'] as const;
 
 /** What a page says first. Its panels and their images say the same. */
 export interface Headline {

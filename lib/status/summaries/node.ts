@@ -1,7 +1,9 @@
 import type { SummaryDto } from '#lib/events/api/schema.ts';
 import { message } from '#lib/messages/message.ts';
 import { partsOfList } from '#lib/messages/named.ts';
-import { hasCondition, shownState } from '#lib/model/clusters/shown.ts';
+import { hasCondition } from '#lib/model/clusters/shown.ts';
+import { ownStatusOf, STATUSES } from '#lib/model/status.ts';
+import type { StatusCounts } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { ClusterRowDto, NodeDto } from '#lib/status/schema.ts';
 
@@ -34,16 +36,16 @@ const nodeSentence = ({ name, state, flags, failure, suspicion, certainty }: Nod
 
 /** What a node's page says first. A member that runs may still be cut off from one of `clusters`. */
 export const nodeHeadline = (node: NodeDto, clusters: readonly ClusterRowDto[]): Headline => {
-  const state = shownState(node);
+  const own = ownStatusOf(node);
   const cutOffFrom = clusters.find(({ summary }) =>
     summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
   )?.name;
-  return state === 'up' && cutOffFrom !== undefined
+  return own === 'cut-off' && cutOffFrom !== undefined
     ? plainHeadline('cut-off', message('ui.node.cut-off', { node: node.name, cluster: cutOffFrom }), [
         node.name,
         cutOffFrom,
       ])
-    : plainHeadline(state, nodeSentence(node), [node.name]);
+    : plainHeadline(own, nodeSentence(node), [node.name]);
 };
 
 /** What the summaries of its clusters say about a node that isn't well. Their other faults are left out. */
@@ -67,6 +69,19 @@ export const nodeSummary = (
   };
 };
 
-/** What the list of nodes says first. */
-export const nodesTitle = (up: number, count: number): Text =>
-  count === 0 ? message('ui.heading.no-nodes') : message('ui.nodes-verdict', { up, count });
+/** What is said first of several nodes: the worst status among them, and how many are up. */
+export const nodesHeadline = (counts: StatusCounts, host?: string): Headline => {
+  const { up = 0, degraded = 0, 'cut-off': cutOff = 0, critical = 0 } = counts;
+  const count = Object.values(counts).reduce((sum, each) => sum + each, 0);
+  const params = { up: up + degraded, count, cutOff, critical };
+  const mark = STATUSES.find((status) => status in counts) ?? 'unknown';
+  if (count === 0) return plainHeadline(mark, message('ui.heading.no-nodes'));
+  return plainHeadline(
+    mark,
+    host === undefined ? message('ui.nodes-verdict', params) : message('hosts.headline', { host, ...params }),
+  );
+};
+
+/** Whether `since` may stand beside the status of a node. It is that of its state, which a cut or an alert doesn't change. */
+export const isDated = ({ state, status }: Pick<NodeDto, 'state' | 'status'>): boolean =>
+  status === state || status === 'maintenance';

@@ -5,9 +5,10 @@ import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 import { isPlanned } from '#lib/model/clusters/shown.ts';
+import { ownStatusOf } from '#lib/model/status.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
-import { clustersTitle, hasNews, worstFirst } from './clusters.ts';
+import { clustersTitle, hasNews, worstVerdict } from './clusters.ts';
 import type { Headline } from './headline.ts';
 import { plainHeadline, summaryHeadline } from './headline.ts';
 import { openIncidentOf, widestOfService } from './incidents.ts';
@@ -37,7 +38,7 @@ export const overviewHeadline = (
   lang: Lang,
   translate: Translate,
 ): OverviewHeadline => {
-  const [worst] = worstFirst(clusters);
+  const worst = worstVerdict(clusters);
   const isAsPlanned = worst === undefined || isPlanned(worst.verdict);
   const ofService = isAsPlanned || !hasNews(worst) ? widestOfService(incidents) : undefined;
   if (ofService !== undefined)
@@ -45,6 +46,7 @@ export const overviewHeadline = (
   if (worst === undefined)
     return { about: 'nothing', ...plainHeadline('unknown', message('ui.heading.nothing')) };
   const { level } = worst.verdict;
+  const mark = ownStatusOf(worst);
   const trouble =
     services && (level === 'healthy' || isAsPlanned) ? servicesTrouble(services, 1, translate) : null;
   if (trouble?.title != null)
@@ -52,10 +54,10 @@ export const overviewHeadline = (
   if (!hasNews(worst))
     return {
       about: 'all',
-      ...plainHeadline(level, clustersTitle(worst, clusters, hosts, lang, translate), [worst.name]),
+      ...plainHeadline(mark, clustersTitle(worst, clusters, hosts, lang, translate), [worst.name]),
     };
   const incident = openIncidentOf(incidents, worst.id);
   const summary =
     incident !== undefined && incident.clusters.length > 1 ? incident.summary : worst.verdict.summary;
-  return { about: 'cluster', summary, incident, ...summaryHeadline(level, summary) };
+  return { about: 'cluster', summary, incident, ...summaryHeadline(mark, summary) };
 };

@@ -2,6 +2,7 @@ import type { IncidentDto } from '#lib/incidents/api/schema.ts';
 import type { CallDto, InfrastructureDto, WorkloadDto } from '#lib/infrastructure/api/schema.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
+import { ownStatusOf, worstStatus } from '#lib/model/status.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Headline } from './headline.ts';
@@ -78,7 +79,9 @@ export const servicesHeadline = (
   if (incident !== undefined) return summaryHeadline(incident.severity, incident.summary);
   const { title, details } = servicesTrouble(services, 2, translate);
   const said = { cause: details, names: services.workloads.map(({ name }) => name) };
-  if (title !== null) return { mark: 'degraded', title, ...said };
+  if (title !== null)
+    return { mark: worstStatus(['degraded', ...services.workloads.map(ownStatusOf)]), title, ...said };
+  if (details.length > 0) return { mark: 'recovering', title: message('services.failed-lately'), ...said };
   if (services.workloads.length === 0)
     return { mark: 'unknown', title: message('embed.services-none'), ...said };
   return services.counts.unknown > 0

@@ -79,7 +79,7 @@ export const applySnapshot = (before: Snapshot, frame: StreamSnapshot, receivedA
 
 export const applyDelta = (before: Snapshot, frame: StreamDelta, receivedAt: number): Snapshot => {
   let { nodes } = before;
-  if (frame.n !== undefined || frame.nodes !== undefined || frame.removed !== undefined) {
+  if ((frame.n ?? frame.statuses ?? frame.nodes ?? frame.removed) !== undefined) {
     const next = new Map(nodes);
     for (const row of frame.nodes ?? []) next.set(row.id, row);
     const limits = new Map(frame.silenceLimits);
@@ -99,6 +99,12 @@ export const applyDelta = (before: Snapshot, frame: StreamDelta, receivedAt: num
         silentSince: silentSince === undefined ? null : new Date(silentSince).toISOString(),
         flags: NODE_FLAGS.filter((_flag, bit) => (flags & (1 << bit)) !== 0),
       });
+    }
+    for (const [id, status, ownStatus] of frame.statuses ?? []) {
+      const row = next.get(id);
+      if (row === undefined) continue;
+      const { ownStatus: _before, ...rest } = row;
+      next.set(id, { ...rest, status, ...(ownStatus && { ownStatus }) });
     }
     for (const id of frame.removed ?? []) next.delete(id);
     nodes = next;

@@ -12,16 +12,7 @@ import { appearanceOf, worstAppearance } from './appearance.ts';
 import type { NodeAppearance } from './appearance.ts';
 import { worstOf } from './worst.ts';
 
-const node = (
-  state: NodeAppearance['state'],
-  phi: number | null,
-  flags: NodeAppearance['flags'] = [],
-): NodeAppearance => ({
-  state,
-  phi,
-  flags,
-  downLimit: 6.4,
-});
+const node = (status: NodeAppearance['status'], phi: number | null): NodeAppearance => ({ status, phi });
 
 test('shows the step of φ, but a fixed step for suspect and down nodes', () => {
   const is = (seen: NodeAppearance, phi: string, state: string) =>
@@ -35,7 +26,8 @@ test('shows the step of φ, but a fixed step for suspect and down nodes', () => 
   is(node('suspect', 9), 'phi-3', 'suspect');
   is(node('down', 2), 'phi-4', 'down');
   is(node('unknown', null), 'unheard', 'unheard');
-  is(node('down', 9, ['maintenance']), 'maintenance', 'maintenance');
+  is(node('maintenance', 9), 'maintenance', 'maintenance');
+  is(node('critical', 0), 'critical', 'critical');
   assert.equal(worstAppearance(['phi-0', 'phi-3', 'phi-1']), 'phi-3');
 });
 
@@ -111,6 +103,7 @@ test('returns the worst nodes in the same order as a full sort', () => {
       (drawn, count) => {
         const all = drawn.map(({ state, phi }, i) => ({
           ...node(state, phi),
+          state,
           name: `n-${i}`,
           phi: phi,
           i,

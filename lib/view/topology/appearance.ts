@@ -1,21 +1,20 @@
-import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
-import { hasCondition, shownState } from '#lib/model/clusters/shown.ts';
+import type { Status } from '#lib/model/status.ts';
 
 /** The fields of a node that determine its appearance. */
 export interface NodeAppearance {
-  readonly state: NodeState;
-  readonly flags: readonly NodeFlag[];
+  readonly status: Status;
   readonly phi: number | null;
-  readonly downLimit: number | null;
 }
 
-/** Steps of suspicion: φ 0–1, 1–2, 2–3, suspect, down, and three without φ. Best first. */
+/** Steps of suspicion: φ 0–1, 1–2, 2–3, suspect, down, and those without φ. Best first. */
 export const PHI_APPEARANCES = [
   'phi-0',
   'phi-1',
   'phi-2',
   'phi-3',
   'phi-4',
+  'cut-off',
+  'critical',
   'degraded',
   'maintenance',
   'unheard',
@@ -26,6 +25,8 @@ export const STATE_APPEARANCES = [
   'recovering',
   'suspect',
   'down',
+  'cut-off',
+  'critical',
   'maintenance',
   'unheard',
 ] as const;
@@ -42,19 +43,16 @@ const PHI_STEPS = ['phi-0', 'phi-1', 'phi-2', 'phi-3'] as const;
  * The step of φ. Suspect and down nodes have fixed steps. A high φ alone never shows a node as down, because its
  * verdict may be on hold.
  */
-const phiAppearance = ({ state, flags, phi }: NodeAppearance): Appearance => {
-  if (flags.includes('maintenance')) return 'maintenance';
-  if (state === 'unknown') return 'unheard';
-  if (state === 'down') return 'phi-4';
-  if (state === 'suspect') return 'phi-3';
-  if (hasCondition(flags)) return 'degraded';
+const phiAppearance = (node: NodeAppearance): Appearance => {
+  const { status, phi } = node;
+  if (status === 'down') return 'phi-4';
+  if (status === 'suspect') return 'phi-3';
+  if (status !== 'up' && status !== 'recovering') return stateAppearance(node);
   return PHI_STEPS[Math.max(0, Math.floor(phi ?? 0))] ?? 'phi-3';
 };
 
-const stateAppearance = (node: NodeAppearance): Appearance => {
-  const state = shownState(node);
-  return state === 'unknown' ? 'unheard' : state;
-};
+const stateAppearance = ({ status }: NodeAppearance): Appearance =>
+  STATE_APPEARANCES.find((each) => each === status) ?? 'unheard';
 
 export const appearanceOf = (node: NodeAppearance, colouring: Colouring): Appearance =>
   colouring === 'state' ? stateAppearance(node) : phiAppearance(node);
@@ -62,6 +60,8 @@ export const appearanceOf = (node: NodeAppearance, colouring: Colouring): Appear
 const SEVERITY: Readonly<Record<Appearance, number>> = {
   'phi-4': 6,
   down: 6,
+  'cut-off': 5.8,
+  critical: 5.5,
   'phi-3': 5,
   suspect: 5,
   degraded: 4.5,
@@ -88,6 +88,6 @@ export const countAppearances = (appearances: Iterable<Appearance>): ReadonlyMap
   return counts;
 };
 
-/** Whether a node needs attention: down, suspect, degraded or unstable, and not in maintenance. */
-export const isAbnormal = ({ state, flags }: Pick<NodeAppearance, 'state' | 'flags'>): boolean =>
-  (state === 'down' || state === 'suspect' || hasCondition(flags)) && !flags.includes('maintenance');
+/** Whether a node needs attention. */
+export const isAbnormal = ({ status }: Pick<NodeAppearance, 'status'>): boolean =>
+  !['up', 'recovering', 'unknown', 'maintenance'].includes(status);

@@ -8,7 +8,7 @@ test('the calmest places give way, and their members are still counted', () => {
   const { columns, rows } = withFewerColumns(
     {
       columns: ['a', 'b', 'c', 'd', ''].map((name) => ({ name, isDown: false })),
-      rows: [{ id: 'kv', name: 'kv', level: 'degraded', quorum: null, cells }],
+      rows: [{ id: 'kv', name: 'kv', status: 'degraded', level: 'degraded', quorum: null, cells }],
     },
     (names) => names.length <= 3,
   );

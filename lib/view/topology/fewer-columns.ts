@@ -1,5 +1,5 @@
 import type { EmbedOf } from '#lib/embeds/api/schema.ts';
-import { MEMBER_MARKS } from '#lib/model/clusters/shown.ts';
+import { MEMBER_MARKS } from '#lib/model/status.ts';
 
 type Fleet = Pick<EmbedOf<'fleet'>, 'columns' | 'rows'>;
 type Cell = Fleet['rows'][number]['cells'][number];

@@ -2,7 +2,7 @@ import { placeOf } from '#lib/model/clusters/place.ts';
 import { naturally } from '#lib/model/strings/natural.ts';
 import type { NodeRowDto } from '#lib/status/schema.ts';
 
-import type { Member, Side } from './sides.ts';
+import type { Member, Side } from './wiring.ts';
 
 export const PLACE_KINDS = ['zone', 'rack', 'host'] as const;
 export type PlaceKind = (typeof PLACE_KINDS)[number];

@@ -13,7 +13,7 @@ export interface HexagonAppearance {
 
 type Rows = ReadonlyMap<string, NodeAppearance>;
 
-const NOWHERE: NodeAppearance = { state: 'unknown', flags: [], phi: null, downLimit: null };
+const NOWHERE: NodeAppearance = { status: 'unknown', phi: null };
 const isDownAppearance = (appearance: Appearance): boolean => appearance === 'phi-4' || appearance === 'down';
 const appearancesIn = (ids: readonly string[], rows: Rows, colouring: Colouring): Appearance[] =>
   ids.map((id) => appearanceOf(rows.get(id) ?? NOWHERE, colouring));

@@ -1,5 +1,6 @@
-import { cutsOf } from './sides.ts';
-import type { Side, Wiring } from './sides.ts';
+import { cutsOf } from '#lib/model/clusters/cuts.ts';
+
+import type { Wiring } from './wiring.ts';
 
 /** In the order in which they are drawn. `unconfirmed`: the member isn't known to follow the leader. */
 export const LINK_KINDS = ['peer', 'watches', 'unconfirmed', 'lagging', 'follows', 'broken'] as const;
@@ -37,13 +38,9 @@ const leaderLinks = ({ members, leader }: Wiring): Link[] => {
  * both directions across it.
  * @param showsPeers whether to draw the working links of a member; a small cluster without a leader shows all
  */
-export const linksOf = (
-  cluster: Wiring,
-  sides: readonly Side[],
-  showsPeers: (node: string) => boolean,
-): Link[] => {
-  const { members, peers, brokenLinks, leader } = cluster;
-  const isCut = cutsOf(cluster);
+export const linksOf = (cluster: Wiring, showsPeers: (node: string) => boolean): Link[] => {
+  const { members, peers, brokenLinks, leader, sides } = cluster;
+  const isCut = cutsOf(brokenLinks);
   const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
   const isAcross = ({ from, to }: Link): boolean => sideOf.get(from) !== sideOf.get(to);
   const running = new Set(members.filter(({ state }) => state !== 'down').map(({ node }) => node));

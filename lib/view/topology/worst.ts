@@ -1,6 +1,5 @@
 import { isAbnormal } from './appearance.ts';
 import type { NodeAppearance } from './appearance.ts';
-import { isMaintained } from '#lib/model/clusters/node.ts';
 import { naturalKey } from '#lib/model/strings/natural.ts';
 
 interface Ranked extends NodeAppearance {
@@ -8,7 +7,13 @@ interface Ranked extends NodeAppearance {
 }
 
 const rank = (node: Ranked): number =>
-  isAbnormal(node) ? (node.state === 'down' ? 0 : 1) : node.state === 'unknown' || isMaintained(node) ? 3 : 2;
+  isAbnormal(node)
+    ? node.status === 'down'
+      ? 0
+      : 1
+    : node.status === 'unknown' || node.status === 'maintenance'
+      ? 3
+      : 2;
 
 /** φ as displayed. Nodes with the same displayed value are sorted by name. */
 const tenths = ({ phi }: Ranked): number => Math.round((phi ?? -1) * 10);

@@ -1,7 +1,7 @@
 import { route } from '#lib/http/route.ts';
+import { InfrastructureSchema } from '#lib/infrastructure/api/schema.ts';
 
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from './infrastructure.ts';
-import { InfrastructureSchema } from './schema.ts';
 
 export const infrastructureRoutes = [
   route('get /api/infrastructure', {

@@ -1,20 +1,19 @@
 import 'server-only';
 
-import { nodeSnapshot } from '#lib/detection/api/snapshot.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import { iso } from '#lib/http/dto.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, count, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { milliseconds } from '#lib/http/time-range.ts';
-import type { Ms } from '#lib/model/time.ts';
+import { CallSchema } from '#lib/infrastructure/api/schema.ts';
+import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
+import type { Selected } from '#lib/infrastructure/infrastructure.ts';
+import { workloadId } from '#lib/infrastructure/workloads.ts';
+import { withAlerts } from '#lib/model/status.ts';
 
-import type { Selected } from '../infrastructure.ts';
-import { workloadId } from '../workloads.ts';
-import type { Workload } from '../workloads.ts';
-import type { InfrastructureDto } from './schema.ts';
-import { CallSchema } from './schema.ts';
 import { live } from './services.ts';
+import { snapshot } from './snapshot.ts';
 
 export const INFRASTRUCTURE_QUERY = {
   ...AT,
@@ -43,7 +42,12 @@ export const readInfrastructure = async (
   query: Parsed<typeof INFRASTRUCTURE_QUERY>,
 ): Promise<InfrastructureDto> => {
   const engine = live();
-  const state = await nodeSnapshot(engine, query.at).state();
+  const shown = snapshot(engine, query.at);
+  const [state, places] = await Promise.all([shown.state(), shown.places()]);
+  // No verdict tells of a service, so its built-in alert counts, too.
+  const critical = new Set(
+    places.map((alert) => (alert.state === 'firing' && alert.severity === 'critical' ? alert.service : null)),
+  );
   const { at, hosts, workloads, pods, calls, counts } = await engine.infrastructure.read(
     query.at,
     selectedBy(query, state),
@@ -59,7 +63,7 @@ export const readInfrastructure = async (
     at: iso(at),
     counts: { ...counts },
     hosts: hosts.map((host) => ({ ...host, node: byInstance.get(host.instance) ?? null })),
-    workloads: [...workloads],
+    workloads: workloads.map((each) => ({ ...each, ...withAlerts(each.status, critical.has(each.id)) })),
     pods: pods.map(({ name, namespace, node, isReady, owner }) => ({
       name,
       namespace,
@@ -72,7 +76,3 @@ export const readInfrastructure = async (
     ),
   };
 };
-
-/** The services whose id contains all words. @param at null: now */
-export const findServices = (at: Ms | null, words: string, limit: number): Promise<Workload[]> =>
-  live().infrastructure.find(at, words, limit);

@@ -164,7 +164,8 @@ export const showStatus = async (url: string, failsOnPartialOutage: boolean): Pr
   for (const { name, verdict, status: word = verdict.level } of shown.clusters) {
     const { title = verdict.sentence, impact = [], cause = [], next = null } = verdict.summary ?? {};
     const isWell = verdict.level === 'healthy' && cause.length === 0;
-    console.log(`${word.padEnd(11)} ${name.padEnd(20)} ${(isWell ? verdict.sentence : title).text}`);
+    const well = word === 'critical' ? 'It has a critical alert or a failing probe.' : verdict.sentence.text;
+    console.log(`${word.padEnd(11)} ${name.padEnd(20)} ${isWell ? well : title.text}`);
     for (const [part, texts] of Object.entries({
       Impact: impact,
       Cause: cause,

@@ -118,7 +118,7 @@ export const Overview = ({ firstServices }: { firstServices: FirstServices }) =>
   const services = useWorst(firstServices);
   const kinds = useKinds(services);
   const sorted = worstFirst(kinds.clusters);
-  const [worst] = sorted;
+  const worst = worstVerdict(sorted);
   const isDrawn = worst !== undefined && !isFleet(sizeOf(worst));
   const fleet = isDrawn || worst === undefined ? largestFleet(clusters) : worst;
   const isFleetAlone = fleet?.protocol === 'none' && clusters.length === 1;

@@ -165,6 +165,8 @@ export const ClusterStatusSchema = z.object({
       /** While several lead: where the writes begin that only it has. Empty: it has none. Absent: not known. */
       ownWrites: z.string().optional(),
       agrees: z.boolean().nullable(),
+      /** It has lost the leader for a while, although no broken link is reported. Read it with `cutOffIn`. */
+      isCutOff: z.literal(true).optional(),
       readError: z.string().nullable(),
     }),
   ),

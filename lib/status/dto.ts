@@ -1,6 +1,6 @@
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
-import { reachOf, sidesOf } from '#lib/consensus/view/quorum/reach.ts';
+import { cutOffIn, sidesOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
@@ -138,7 +138,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
   const { status } = cluster;
   const { at, places, strips } = shown;
   const nodeOf: NodeLookup = (id) => shown.nodes.get(id)?.status;
-  const { cutOff } = reachOf(status, (node) => stateOf(node, shown));
+  const cutOff = cutOffIn(status, (node) => stateOf(node, shown));
   const members = membersOf(cluster, shown);
   const { basis, writeMs = basis?.kind === 'written' ? (basis.durationMs ?? 0) : undefined } = cluster;
   const hasWrites = status.quorum !== null || status.leader !== null || writeMs !== undefined;

@@ -1,5 +1,5 @@
 import type { AlertPlace } from '#lib/alerting/service/services.ts';
-import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
+import { cutOffIn } from '#lib/consensus/view/quorum/reach.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveNode } from '#lib/detection/live.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
@@ -59,9 +59,9 @@ const isClusterCritical = (subjects: Subjects, id: ClusterId): boolean =>
   indexOf(subjects.places).criticalClusters.has(id) ||
   subjects.failingJobs.some((job) => clusterOfJob(subjects, job) === id);
 
-const cutOffIn = remembered(({ clusters, nodes }: Subjects): ReadonlySet<NodeId> => {
+const allCutOff = remembered(({ clusters, nodes }: Subjects): ReadonlySet<NodeId> => {
   const stateOf = (id: NodeId) => nodes.get(id)?.status.state ?? 'unknown';
-  return new Set(clusters.values().flatMap(({ status }) => reachOf(status, stateOf).cutOff));
+  return new Set(clusters.values().flatMap(({ status }) => cutOffIn(status, stateOf)));
 });
 
 /** The node of a check of one address; undefined: it is a cluster or a group. */
@@ -77,7 +77,7 @@ export const statusOfNode = (subjects: Subjects, { status, clusters }: LiveNode)
       const cluster = subjects.clusters.get(id)?.status;
       return cluster !== undefined && checkedBy(cluster) === status.id && isClusterCritical(subjects, id);
     });
-  return withAlerts(nodeStatus(status, cutOffIn(subjects).has(status.id)), isCritical);
+  return withAlerts(nodeStatus(status, allCutOff(subjects).has(status.id)), isCritical);
 };
 
 /** A check is up or down like its node. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { statusOf } from '#lib/consensus/testdata/judged.ts';
+import { cutOffIn } from '#lib/consensus/view/quorum/reach.ts';
 import type { Moment } from '#lib/detection/service/testdata/replay.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
@@ -282,6 +283,14 @@ test('a frozen member doesn’t count, although its peers’ connections to it s
   const [frozen, unreached] = [last(true), last(false)];
   assert.match(shown(frozen), /^at-risk outage, members-fail-requests n3, no-spare, hangs n3/);
   assert.match(shown(unreached), /^degraded, withheld n3/, 'only our path to it may be broken');
+});
+
+test('a member that has lost its leader is shown as cut off once that lasts, although no link is reported broken', () => {
+  const moments = play({ status: cutOff }, 20_000);
+  const cutOffAt = (from: number, to: number): string[] => [
+    ...new Set(between(moments, from, to).map(({ cluster }) => cutOffIn(cluster.status, () => 'up').join())),
+  ];
+  assert.deepEqual([cutOffAt(0, 4000), cutOffAt(10_000, 20_000)], [[''], ['n3']]);
 });
 
 test('a killed member stays down, although one that is cut off still lists it as connected', () => {

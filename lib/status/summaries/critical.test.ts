@@ -24,6 +24,7 @@ test('a critical alert replaces “healthy”, comes before a lesser fault, and 
   assert.deepEqual(said('healthy', firing('1')), ['critical.alert-of']);
   assert.deepEqual(said('degraded', firing(null)), ['critical.alert-of', 'verdict']);
   assert.deepEqual(said('degraded', firing('1')), ['verdict', 'critical.alert-of']);
+  assert.deepEqual(said('at-risk', firing(null)), ['critical.alert-of', 'verdict']);
   assert.deepEqual(said('lost', firing(null)), ['verdict', 'critical.alert-of']);
 });
 

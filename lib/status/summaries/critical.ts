@@ -11,7 +11,7 @@ type Mark = Headline['mark'];
 export const NOTHING_CRITICAL: CriticalDto = { count: 0, alerts: [], probes: [] };
 export const UNREAD_CRITICAL: CriticalDto = { ...NOTHING_CRITICAL, unread: 'alerts' };
 
-const OUTAGES: ReadonlySet<Mark> = new Set(['lost', 'partly-lost', 'at-risk', 'down', 'cut-off', 'critical']);
+const OUTAGES: ReadonlySet<Mark> = new Set(['lost', 'partly-lost', 'down', 'cut-off', 'critical']);
 
 const alertsSentence = ({ count, alerts: [first] }: CriticalDto): Text[] => {
   if (first === undefined) return [];

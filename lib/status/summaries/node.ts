@@ -37,8 +37,8 @@ const nodeSentence = ({ name, state, flags, failure, suspicion, certainty }: Nod
 /** What a node's page says first. A member that runs may still be cut off from one of `clusters`. */
 export const nodeHeadline = (node: NodeDto, clusters: readonly ClusterRowDto[]): Headline => {
   const own = ownStatusOf(node);
-  const cutOffFrom = clusters.find(({ summary }) =>
-    summary.voters.some((voter) => voter.node === node.id && voter.isCutOff),
+  const cutOffFrom = clusters.find(
+    ({ id, summary }) => 'cut-off' in summary.statuses && node.clusters.some((each) => each.id === id),
   )?.name;
   return own === 'cut-off' && cutOffFrom !== undefined
     ? plainHeadline('cut-off', message('ui.node.cut-off', { node: node.name, cluster: cutOffFrom }), [

@@ -1,4 +1,3 @@
-import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
@@ -9,6 +8,7 @@ import type { ClientEvidence } from '../clients/client-checks.ts';
 import { divergenceOf } from '../log/divergence.ts';
 import { isSetAside } from '../members/set-aside.ts';
 import type { ClusterSnapshot } from '../view.ts';
+import { seemsCutOff, withCutOff } from './reach.ts';
 
 const OBSTACLES = ['stuck', 'passive', 'diverged', 'disputed', 'behind', 'cut-off', 'unread'] as const;
 /**
@@ -52,19 +52,6 @@ const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): Me
     (worst === 'stuck' && states.every(serves) ? 'passive' : worst) ??
     (fallsBehind ? 'behind' : undefined)
   );
-};
-
-const isCutOff = ({ cluster, outlook: { statedBy } }: ClusterSnapshot, stated: Statement): boolean => {
-  const { node, role, standby } = stated;
-  const leader = cluster.leader?.node ?? null;
-  const member = cluster.members.find((each) => each.node === node);
-  if (member?.agrees === false || role === 'candidate' || standby === 'detached') return true;
-  if (leader === null || leader === node) return false;
-  // Some systems list only their voters.
-  if (member === undefined && (stated.leader ?? leader) !== leader) return true;
-  const misses = (from: NodeId, to: NodeId): boolean =>
-    statedBy.get(from)?.peers.some(({ id, up }) => id === to && up === false) === true;
-  return misses(leader, node) || misses(node, leader);
 };
 
 /** Whether the system's own limit on lag keeps a member from taking over. */
@@ -116,7 +103,7 @@ export const obstacleOf = (
   if (typeof known(node).storageError === 'string') return 'stuck';
   const reported = reportedObstacle(view, known, node);
   if (reported !== undefined) return reported;
-  if (isCutOff(view, stated) || clients.failing.has(node)) return 'cut-off';
+  if (seemsCutOff(view.cluster, view.outlook.statedBy, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
   if (isSetAside(view, node)) return null;
   if (isBehind(view, known, node) || lacksRequiredIndex(view, known, node)) return 'behind';
@@ -202,10 +189,11 @@ export type Uncounted = ReturnType<typeof createUncounted>;
 
 /** Lowers the margin to what the other members leave, but not below 0: whether writes fail needs evidence of its own. */
 export const withoutMembers = (
-  view: ClusterSnapshot,
+  seen: ClusterSnapshot,
   uncounted: ReadonlyMap<NodeId, MemberObstacle>,
 ): ClusterSnapshot => {
-  if (uncounted.size === 0) return view;
+  if (uncounted.size === 0) return seen;
+  const view = { ...seen, cluster: withCutOff(seen.cluster, (node) => uncounted.get(node) === 'cut-off') };
   const { writes, cluster, outlook, liveness } = view;
   /** Infinity if no member is left out: the outlook is stricter than the margin, which would then blame a member for that. */
   const leftWith = (...counted: MemberObstacle[]): number => {

@@ -1,7 +1,13 @@
-import type { ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
+import type { Statement } from '#lib/consensus/readings/statement.ts';
+import type { ClusterState, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
 import { cutsOf } from '#lib/model/clusters/cuts.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+
+/**
+ * Who is cut off. Broken links show it at once. Systems that report none only show that a member doesn't follow the leader, as
+ * it also does while it starts, so that must last.
+ */
 
 type Cluster = Pick<ClusterStatus, 'members' | 'brokenLinks' | 'leader' | 'quorum'>;
 type StateOf = (node: NodeId) => NodeState;
@@ -57,6 +63,43 @@ export const reachOf = (
     isTied: false,
   };
 };
+
+const isAstray = ({ agrees, role }: MemberStatus): boolean => agrees === false || role === 'candidate';
+
+/** Whether a single report suggests it. That is enough not to count on a member while others stop. */
+export const seemsCutOff = (
+  cluster: Cluster,
+  statedBy: ReadonlyMap<NodeId, Statement>,
+  stated: Statement,
+): boolean => {
+  const { node, role, standby } = stated;
+  const leader = cluster.leader?.node ?? null;
+  const member = cluster.members.find((each) => each.node === node);
+  if ((member !== undefined && isAstray(member)) || role === 'candidate' || standby === 'detached')
+    return true;
+  if (leader === null || leader === node) return false;
+  // Some systems list only their voters.
+  if (member === undefined && (stated.leader ?? leader) !== leader) return true;
+  const misses = (from: NodeId, to: NodeId): boolean =>
+    statedBy.get(from)?.peers.some(({ id, up }) => id === to && up === false) === true;
+  return misses(leader, node) || misses(node, leader);
+};
+
+/** Notes in the status which members have lost the leader that the others follow. @param hasLasted it has seemed cut off for a while */
+export const withCutOff = (cluster: ClusterState, hasLasted: (node: NodeId) => boolean): ClusterState => ({
+  ...cluster,
+  members: cluster.members.map((member) =>
+    cluster.leader?.state === 'one' && hasLasted(member.node) && isAstray(member)
+      ? { ...member, isCutOff: true }
+      : member,
+  ),
+});
+
+/** The members that are shown as cut off, now or at a past time. */
+export const cutOffIn = (cluster: Cluster, stateOf: StateOf): NodeId[] => [
+  ...reachOf(cluster, stateOf).cutOff,
+  ...cluster.members.flatMap(({ node, isCutOff }) => (isCutOff === true && isUp(stateOf(node)) ? node : [])),
+];
 
 type Judged = Cluster & Pick<ClusterStatus, 'level' | 'splitLeaders'>;
 

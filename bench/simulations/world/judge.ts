@@ -81,6 +81,8 @@ export class Judge {
   readonly #alerts = new Alerts();
   /** By aspect and subject: the time of the last change that the monitor has caught up with. */
   readonly #followed = new Map<string, Ms>();
+  /** When each node was last degraded or unstable. */
+  readonly #conditionAt = new Map<string, Ms>();
 
   constructor(world: World, watcher: Watcher, causeOf: (concerned: readonly string[], at: Ms) => string) {
     this.#world = world;
@@ -122,7 +124,8 @@ export class Judge {
     });
   }
 
-  #judgeNode({ id, state, since }: NodeStatus): void {
+  #judgeNode({ id, state, since, conditions }: NodeStatus): void {
+    if (conditions !== undefined) this.#conditionAt.set(id, this.#world.agenda.now);
     const facts = this.facts.nodes.get(id);
     if (facts === undefined) return;
     this.#check({
@@ -138,8 +141,9 @@ export class Judge {
   }
 
   /** Degraded and unstable describe the last minutes of a node, while the truth here is about the moment. */
-  #hasCondition(node: string): boolean {
-    return this.watcher.projection()?.nodes.get(node)?.conditions !== undefined;
+  #hadCondition(node: string): boolean {
+    const from = this.facts.observedSince(PATIENCE_MS, this.#world.agenda.now);
+    return (this.#conditionAt.get(node) ?? -Infinity) >= from;
   }
 
   /** Checks causes that describe the state of a process. The others describe the network. */
@@ -198,7 +202,7 @@ export class Judge {
     if (
       level === 'degraded' &&
       facts.level.value.most === 0 &&
-      facts.members.some((node) => this.#hasCondition(node))
+      facts.members.some((node) => this.#hadCondition(node))
     )
       return;
     const severity = SEVERITIES.findIndex((each) => each === level);
@@ -253,6 +257,7 @@ export class Judge {
           fits: ({ least }) => least < 0,
           lately: (from) => this.facts.lately(group, 'margin', from),
         });
+      else if (rule === 'ClusterUnknown') this.#check({ ...common, truth: group.level, fits: null });
       else this.#check({ ...common, truth: group.leader, fits: (leader) => leader === null });
     }
     for (const [id, facts] of this.facts.nodes) {

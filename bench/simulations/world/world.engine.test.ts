@@ -30,6 +30,18 @@ test('a loss of the monitor’s network that is too short to report makes no nod
   assert.deepEqual(failuresOf(await play(129)), []);
 });
 
+for (const [rule, seeds] of Object.entries({
+  'a member that a peer on its side of a partition hears isn’t down': [2, 32, 280, 314, 423, 681],
+  'nor is one whose only witness has no leader': [482],
+  'the repair of a link doesn’t lower the margin': [265],
+  'a cluster may stay degraded for a moment after its member was': [413, 514],
+  'the alert that a cluster is unknown doesn’t claim that it has no leader': [967],
+}))
+  test(rule, async () => {
+    const outcomes = await Array.fromAsync(seeds, (seed) => play(seed));
+    assert.deepEqual(outcomes.flatMap(failuresOf), []);
+  });
+
 test('the same seed gives the same world, faults and claims', async () => {
   const transcript = async (): Promise<string[]> => {
     const lines: string[] = [];

@@ -302,6 +302,21 @@ test('a killed member stays down, although one that is cut off still lists it as
   assert.ok(between(moments, 2000).every(({ nodes }) => nodes.get('n2')?.status.state === 'down'));
 });
 
+test('a member isn’t down while one that knows that it is cut off from the others still hears it', () => {
+  const peers = (member: number, tMs: number): string =>
+    (member === 3
+      ? [
+          [1, tMs < 0],
+          [2, true],
+        ]
+      : [[2, tMs < 0]]
+    )
+      .map(([peer, isUp]) => `etcd_network_active_peers{Remote="${peer}"} ${Number(isUp)}`)
+      .join('\n');
+  const moments = play({ silent: { member: 2, accepted: false }, status: cutOff, metrics: peers }, 30_000);
+  assert.equal(moments.at(-1)?.nodes.get('n2')?.status.state, 'suspect');
+});
+
 test('a refused login is a warning of its own, and a missing permission for the read is none', () => {
   assert.equal(shown(play({ hasLogin: true, read: () => DENIED })), 'healthy');
   const read = from0({ ...DENIED, isLoginRefused: true }, 15_000);

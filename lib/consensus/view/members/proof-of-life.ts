@@ -52,12 +52,20 @@ export const areMissing = (statements: readonly Statement[], node: NodeId, heard
   return reports.some(({ up }) => up === false) && !reports.some(({ up }) => up === true);
 };
 
-/** A member that is cut off may list its peers as connected for a long time, so its word doesn't outweigh that of another. */
+/**
+ * The statements whose word that a node lives counts. A member that is cut off may list its peers as connected for a long time,
+ * so it can't outweigh those that miss the node, unless it says when it last heard it, or has noticed that it lost all of them.
+ */
 export const witnessesOf = (
   statements: readonly Statement[],
   node: NodeId,
   heardAt: Ms,
-): readonly Statement[] =>
-  statements.some((each) => areMissing([each], node, heardAt))
-    ? statements.filter(({ role }) => role !== 'candidate')
-    : statements;
+): readonly Statement[] => {
+  const doubters = statements.filter((each) => areMissing([each], node, heardAt));
+  return statements.filter(
+    ({ role, peers }) =>
+      role !== 'candidate' ||
+      peers.some(({ id, lastHeardMs }) => id === node && lastHeardMs !== null) ||
+      doubters.every((doubter) => peers.some(({ id, up }) => id === doubter.node && up === false)),
+  );
+};

@@ -165,7 +165,9 @@ export const createUncounted = () => {
       const obstacle = obstacleOf(view, known, clients, node);
       if (obstacle === 'stuck' || obstacle === 'passive') uncounted.set(node, obstacle);
       // Only evidence that it takes part, or a new start, ends the wait. One late response doesn't.
-      if (obstacle === null || view.liveness(node).state === 'down') fell.delete(node);
+      // Once a broken link is repaired, its members get the usual time to find each other.
+      const isUnlinked = obstacle === 'cut-off' && hasBrokenLink(view, node);
+      if (obstacle === null || isUnlinked || view.liveness(node).state === 'down') fell.delete(node);
       if (obstacle === null || !lowersMargin(view, known, node, obstacle)) continue;
       const last = fell.get(node);
       // One that is back gets the usual time to catch up.

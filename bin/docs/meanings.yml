@@ -254,9 +254,10 @@ series:
   quorate_cluster_groups_below_min_isr: Groups with fewer replicas in sync than their minimum.
   quorate_cluster_unclean_elections_total: Elections of a replica that wasn’t in sync.
   quorate_consumer_group_lag_records: How many records a consumer `group` is behind.
-  quorate_consumer_group_lag_seconds: The same as a time.
+  quorate_consumer_group_lag_seconds: The same as a time. For MongoDB, how much older its last write is than the primary’s.
   quorate_member_info: Always 1, with the `membership`, such as `voter` or `learner`.
   quorate_member_role: 1 for the current `role`, such as `leader` or `follower`, else 0.
+  quorate_member_finding: 1 for each `kind` of [finding](findings.md) that names the member. For a state that it reports, `state` has the code of its message.
   quorate_member_alarm: 1 for each `alarm` that its `system` reports.
   quorate_member_risk: 1 for each `risk` among its settings.
   quorate_member_version: 1, with the `version` of its program.

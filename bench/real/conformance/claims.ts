@@ -23,7 +23,7 @@ export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
   host: ['cause.host-gone'],
   'peer-link': ['why.links', 'cause.partition.members', 'cause.partition', 'cause.one-way'],
   'client-path': ['why.withheld', 'cause.partition.monitor'],
-  'slow-disk': ['why.slow-disk'],
+  'slow-disk': ['why.slow-disk', 'why.disk-stalls'],
   'full-disk': ['why.disk-full', 'cause.disk-full', 'why.limit-reached'],
   connections: ['why.connection-limit', 'why.clients-refused'],
   certificate: ['why.certificate-expired'],
@@ -85,7 +85,7 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
 
 const NEUTRAL: readonly string[] = `
   why.down why.suspect why.recovering why.failing why.unreadable why.peers-hear why.no-connections why.missing
-  why.stuck why.stalled why.disagrees why.not-primary why.elections-fail why.alarm why.says
+  why.stuck why.stalled why.disagrees why.not-primary why.elections-fail why.leader-churn why.alarm why.says
   why.lagging why.standing-still why.groups-behind why.replicas-behind
   cause.silent cause.partition.unheard cause.failing cause.rejected cause.leader-churn cause.likely
   check.reason condition.errors condition.flapping

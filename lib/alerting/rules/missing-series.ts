@@ -22,7 +22,7 @@ const LOOKBACK_MS: Ms = 300_000;
 const MAX_SELECTORS = 20;
 /** These have series only while something is wrong. */
 const OCCASIONAL =
-  /^(?:ALERTS(?:_FOR_STATE)?|quorate_(?:node_(?:degraded|unstable|flapping|crash_looping|clock_skew_seconds|unobserved)|cluster_(?:finding|writes_refused|unobserved|restarted_leaders)|member_(?:alarm|partly_unread)|monitor_trouble|redis_data_lost|maintenance_overdue_nodes))$/;
+  /^(?:ALERTS(?:_FOR_STATE)?|quorate_(?:node_(?:degraded|unstable|flapping|crash_looping|clock_skew_seconds|unobserved)|cluster_(?:finding|writes_refused|unobserved|restarted_leaders)|member_(?:alarm|finding|partly_unread)|monitor_trouble|redis_data_lost|maintenance_overdue_nodes))$/;
 
 const matcherText = ({ name, op, value }: Matcher): string => `${name}${op}${JSON.stringify(value)}`;
 

@@ -198,7 +198,8 @@ test('an outage ends with the failover, although a member stays down', () => {
 
 test('a value that proves the repair ends an alert while its cluster is still down', () => {
   const sealed = 'quorate_vault_sealed{cluster="main", node="v1"}';
-  expectFiring(ruleNamed('VaultSealed'), { [sealed]: 1 }, [
+  const found = { 'quorate_member_finding{cluster="main", node="v1", kind="sealed"}': 1 };
+  expectFiring(ruleNamed('VaultSealed'), { [sealed]: 1, ...found }, [
     [{ [sealed]: 0, ...finding('main', 'quorum-lost') }, false],
   ]);
   const margin = 'quorate_cluster_quorum_margin{cluster="main", view="optimistic"}';
@@ -212,10 +213,11 @@ test('a warning lasts through the next stage of its fault', () => {
   const state = (name: string): Scene => ({ [`quorate_node_state{node="n1", state="${name}"}`]: 1 });
   const health = (system: string, value: number): Scene => ({
     [`quorate_${system}_health_status{cluster="main", node="n1"}`]: value,
-    'quorate_cluster_has_leader{cluster="main"}': 1,
+    ...finding('main', system === 'ceph' || value === 2 ? 'alarm' : 'groups-behind'),
   });
   const alarm = (system: string, text: string): Scene => ({
     [`quorate_member_alarm{cluster="main", node="n1", system="${system}", alarm="${text}"}`]: 1,
+    ...finding('main', 'alarm'),
   });
   const watchdog = (name: string): Scene => ({
     [`quorate_watchdog_state{watchdog="backup", state="${name}"}`]: 1,

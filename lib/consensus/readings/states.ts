@@ -15,6 +15,9 @@ export const IDLE = { votes: false, serves: false, advances: false } as const;
 /** For one in which it answers queries, but with old data. */
 export const STALE = { votes: false, serves: true, advances: false } as const;
 
+/** For one that only an alert of its system follows up. */
+export const NOTED = { ...WORKING, is: 'passing', mayLast: true } as const;
+
 const MAX_FLAGS = 10;
 
 /**

@@ -33,7 +33,7 @@ test('any other fault counts once it has lasted', () => {
     { states: 'uuusd' },
     { stalled: true },
     { broken: [{ from: 'n1', to: 'n2' }] },
-    { slow: { disks: ['n2'], requests: [] } },
+    { slow: { disks: ['n2'], stalls: [], requests: [] } },
     { uncounted: new Map([['n2', 'stuck']]) },
   ];
   for (const fault of faults) {

@@ -35,12 +35,14 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
   const { topic } = KINDS[kind];
   const command = topic && facts.commands?.[topic];
   const extended = extendedAt(finding, facts);
+  // Each member of a quorum may have its own alert.
+  const max = facts.view?.hasQuorum === true ? Infinity : MAX_SUBJECTS;
   return {
     kind,
     effect: effectOfKind(finding),
     basis: finding.basis ?? KINDS[kind].basis ?? 'stated',
-    subjects: subjects.slice(0, MAX_SUBJECTS),
-    ...(subjects.length > MAX_SUBJECTS ? { moreSubjects: subjects.length - MAX_SUBJECTS } : {}),
+    subjects: subjects.slice(0, max),
+    ...(subjects.length > max ? { moreSubjects: subjects.length - max } : {}),
     since: Math.round(sinceOf(finding, facts)),
     ...(reason === undefined ? {} : { reason }),
     ...(domain === undefined ? {} : { place: placeName(domain) }),

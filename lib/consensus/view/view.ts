@@ -24,7 +24,7 @@ import { createTenure } from './leader/tenure.ts';
 import { createLinkMemory } from './links.ts';
 import { correctLiveness } from './liveness.ts';
 import type { NodeLiveness } from './liveness.ts';
-import { createLatencies } from './log/latencies.ts';
+import { createLatencies, createStalls } from './log/latencies.ts';
 import { createMemberNumbers } from './log/member-numbers.ts';
 import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
 import type { Commit } from './log/progress.ts';
@@ -124,8 +124,8 @@ export interface ClusterSnapshot {
   readonly stalled: boolean;
   /** How old the numbers in a member's response may be when it arrives. */
   readonly readingMs: Ms;
-  /** The members whose disks are slow, and those whose clients wait long. */
-  readonly slow: { readonly disks: readonly NodeId[]; readonly requests: readonly NodeId[] };
+  /** The members whose disks are slow or stall, and those whose clients wait long. */
+  readonly slow: Readonly<Record<'disks' | 'stalls' | 'requests', readonly NodeId[]>>;
   readonly writes: Writes;
   readonly outlook: Outlook;
   /** There has been no leader for two election timeouts. */
@@ -296,6 +296,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const reports = createMemberReports(options, tenure.leader);
   const numbers = createMemberNumbers(reports, options);
   const syncs = createLatencies('syncMs', options.staleMs);
+  const stalls = createStalls();
   const requests = createLatencies('requestMs', options.staleMs);
   const links = createLinkMemory(options.listsConnected, options.staleMs);
   const replication = replicationOf(options, reports.resolve);
@@ -323,7 +324,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           ? withOutsideMaster(raw, options.members, reports)
           : raw;
       if (!reports.take(reading)) return;
-      for (const part of [numbers, syncs, requests]) part.take(reading);
+      for (const part of [numbers, syncs, stalls, requests]) part.take(reading);
       replication?.take(reading);
       replicaSets?.take(reading);
       links.read(reading, reports.resolve);
@@ -432,7 +433,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
         stalled,
         readingMs: options.slowestMs ?? 0,
-        slow: { disks: syncs.slow(now), requests: requests.slow(now) },
+        slow: { disks: syncs.slow(now), stalls: stalls.slow(now), requests: requests.slow(now) },
         writes,
         outlook: {
           at: now,

@@ -11,6 +11,7 @@ import { CERTIFICATE_METRIC } from '#lib/model/targets/certificate.ts';
 import type { Expiries } from '#lib/model/targets/certificate.ts';
 import { NODE_STATES, ROLES } from '#lib/model/clusters/node.ts';
 import type { ProbeOutcome } from '#lib/model/clusters/node.ts';
+import { labelsKey } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Histogram } from '#lib/model/clusters/reading.ts';
 import { availabilityOf } from '#lib/model/clusters/uptime.ts';
@@ -237,6 +238,11 @@ export const verdictSeries = (
   out('quorate_cluster_writes_failing', cluster, Number(status.isOutage === true));
   for (const [kind, effect] of new Map(status.findings?.map((each) => [each.kind, each.effect])))
     out('quorate_cluster_finding', { ...cluster, kind, effect }, 1);
+  const named = (status.findings ?? []).flatMap(({ kind, subjects, state }) =>
+    subjects.map((node): Labels => ({ ...cluster, node, kind, ...(state && { state: state.meaning }) })),
+  );
+  for (const labels of new Map(named.map((each) => [labelsKey(each), each])).values())
+    out('quorate_member_finding', labels, 1);
   if (clients?.write == null || hasFinding(status, 'write-check-broken')) return;
   const { outcome, durationMs = 0 } = clients.write.last;
   out('quorate_cluster_write_check_success', cluster, Number(outcome === 'ok'));
@@ -294,11 +300,13 @@ export const clusterSeries = (live: LiveCluster, leaderChanges: number, out: Ser
     const {
       lag = null,
       lagMs = null,
+      writeLagMs = null,
       commitIndex = null,
       appliedIndex = null,
     } = numbers.get(member.node) ?? {};
     if (lag !== null) out('quorate_member_applied_lag', labels, lag);
-    if (lagMs !== null) out('quorate_member_applied_lag_seconds', labels, lagMs / 1000);
+    const behindMs = lagMs ?? writeLagMs;
+    if (behindMs !== null) out('quorate_member_applied_lag_seconds', labels, behindMs / 1000);
     if (commitIndex !== null) out('quorate_member_commit_index', labels, Number(commitIndex));
     if (appliedIndex !== null) out('quorate_member_applied_index', labels, Number(appliedIndex));
   }

@@ -20,7 +20,7 @@ export interface MemberState<Code extends string = string> {
    * - `failover`: the cluster works, but doesn't replace what fails.
    */
   readonly stops?: 'writes' | 'some-work' | 'failover';
-  /** It is deliberate, and some clusters keep it for good. So it is named, but never becomes a fault. */
+  /** Some clusters keep it for good, or it has an alert of its own. So it is named, but never becomes a fault. */
   readonly mayLast?: true;
   /** The system itself has stopped these writes, on somebody’s order. That is no outage. */
   readonly isPlanned?: true;

@@ -1,59 +1,30 @@
-import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
-
-import { alarmRule, tested } from '../tested-rule.ts';
-
-const MINUTES = 60_000;
-
-const health = (
-  rule: Omit<BuiltinRule, 'expr' | 'tests'>,
-  status: number,
-  quietAt: string,
-  firesAt: string,
-): BuiltinRule =>
-  tested(
-    { ...rule, expr: `max by (cluster) (quorate_ceph_health_status) == ${status}` },
-    {
-      series: {
-        'quorate_ceph_health_status{cluster="storage", node="mon-1"}': `${status}x80`,
-        'quorate_ceph_health_status{cluster="storage", node="mon-2"}': `${status}x80`,
-        'quorate_ceph_health_status{cluster="other", node="mon-4"}': `${3 - status}x80`,
-        'quorate_ceph_health_status{cluster="healthy", node="mon-5"}': '0x80',
-      },
-      quietAt,
-      firesAt,
-      labels: { cluster: 'storage' },
-    },
-  );
+import { alarmRule, MINUTES, systemRule } from '../system-rule.ts';
 
 /** Named after the rules that Ceph publishes for its manager’s metrics. These need only the monitors. */
 export const rules = [
-  health(
-    {
-      name: 'CephHealthError',
-      forMs: 5 * MINUTES,
-      severity: 'critical',
-      summary: '{{ $labels.cluster }} reports HEALTH_ERR.',
-      description:
-        'Something is seriously wrong, such as data that is unavailable or damaged. Run `ceph health detail`.',
-    },
-    2,
-    '4m',
-    '6m',
-  ),
-  health(
-    {
-      name: 'CephHealthWarning',
-      worse: 'quorate_ceph_health_status == 2',
-      forMs: 15 * MINUTES,
-      severity: 'warning',
-      summary: '{{ $labels.cluster }} reports HEALTH_WARN.',
-      description:
-        'It has done so for {for}. Run `ceph health detail`. To accept a warning, mute it: `ceph health mute CODE`.',
-    },
-    1,
-    '14m',
-    '16m',
-  ),
+  systemRule({
+    name: 'CephHealthError',
+    per: 'cluster',
+    finding: ['alarm'],
+    measure: 'max by (cluster) (quorate_ceph_health_status) == 2',
+    forMs: 5 * MINUTES,
+    severity: 'critical',
+    summary: '{{ $labels.cluster }} reports HEALTH_ERR.',
+    description:
+      'Something is seriously wrong, such as data that is unavailable or damaged. Run `ceph health detail`.',
+  }),
+  systemRule({
+    name: 'CephHealthWarning',
+    per: 'cluster',
+    finding: ['alarm'],
+    measure: 'max by (cluster) (quorate_ceph_health_status) == 1',
+    worse: 'quorate_ceph_health_status == 2',
+    forMs: 15 * MINUTES,
+    severity: 'warning',
+    summary: '{{ $labels.cluster }} reports HEALTH_WARN.',
+    description:
+      'It has done so for {for}. Run `ceph health detail`. To accept a warning, mute it: `ceph health mute CODE`.',
+  }),
   alarmRule('ceph', 'MON_CLOCK_SKEW', 'cluster', {
     name: 'CephMonClockSkew',
     forMs: MINUTES,

@@ -1,31 +1,19 @@
-import { alarmRule, tested } from '../tested-rule.ts';
-
-const MINUTES = 60_000;
+import { alarmRule, MINUTES, systemRule } from '../system-rule.ts';
 
 export const rules = [
-  tested(
-    {
-      name: 'MySQLGaleraNonPrimary',
-      expr: 'quorate_member_role{role="candidate"} == 1 and on (cluster) quorate_cluster_info{system="galera"}',
-      forMs: MINUTES,
-      severity: 'critical',
-      isWarningAmongPeers: true,
-      summary: '{{ $labels.node }} isn’t in the primary component, so it rejects all queries.',
-      description:
-        'It has lost the majority of {{ $labels.cluster }}. Check its connection to the others. If no server is in the primary component any more, bootstrap the one with the newest data: `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"`.',
-    },
-    {
-      series: {
-        'quorate_cluster_info{cluster="db", system="galera"}': '1x20',
-        'quorate_member_role{cluster="db", node="db-1", role="candidate"}': '0 1x20',
-        'quorate_member_role{cluster="db", node="db-2", role="candidate"}': '0x20',
-        'quorate_member_role{cluster="kv", node="kv-1", role="candidate"}': '1x20',
-      },
-      quietAt: '1m',
-      firesAt: '90s',
-      labels: { cluster: 'db', node: 'db-1', role: 'candidate' },
-    },
-  ),
+  systemRule({
+    name: 'MySQLGaleraNonPrimary',
+    per: 'node',
+    finding: ['disagrees'],
+    system: 'galera',
+    measure: 'quorate_member_role{role="candidate"} == 1',
+    forMs: MINUTES,
+    severity: 'critical',
+    isWarningAmongPeers: true,
+    summary: '{{ $labels.node }} isn’t in the primary component, so it rejects all queries.',
+    description:
+      'It has lost the majority of {{ $labels.cluster }}. Check its connection to the others. If no server is in the primary component any more, bootstrap the one with the newest data: `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"`.',
+  }),
   alarmRule('galera', 'not ready', 'node', {
     name: 'MySQLGaleraNotReady',
     forMs: 5 * MINUTES,

@@ -1,5 +1,5 @@
 import type { Rule, StateTable } from '#lib/consensus/readings/rules.ts';
-import { IDLE, WORKING } from '#lib/consensus/readings/states.ts';
+import { IDLE, NOTED, WORKING } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 
 /** Stands for the state of a server that had a meta group, and lists none any more. */
@@ -23,6 +23,10 @@ export const RAFT_STATES: StateTable = {
   },
   // It votes, but never stands for election: see the field `standby`.
   observer: { read: ofMeta('observer'), values: { true: WORKING } },
+  peers: {
+    read: { field: 'quorate_nats_meta_peers_unheard', map: { 0: null, '~.*': 'not all heard' } },
+    values: { 'not all heard': { ...NOTED, meaning: 'state.nats.unheard' } },
+  },
   catching_up: { read: ofMeta('catching_up'), values: { true: CATCHING_UP } },
   paused: { read: ofMeta('paused'), values: { true: CATCHING_UP } },
   overrun: { read: ofMeta('overrun'), values: { true: { ...CATCHING_UP, meaning: 'state.nats.overrun' } } },

@@ -32,8 +32,9 @@ const shown = ({ replica, config = {}, role = 'replica', unlisted, late }: Story
         .filter((each) => each !== unlisted)
         .map((each) => ({ name: each, role: each === 'n1' ? 'leader' : role }));
       const own = { state: 'running', timeline: 1, patroni: { name }, dcs_last_seen: Math.floor(tMs / 1000) };
+      const replication = role === 'quorum_standby' ? [{ application_name: 'n2', sync_state: 'quorum' }] : [];
       const status = leads
-        ? { ...own, role: 'primary', xlog: { location: 1 } }
+        ? { ...own, role: 'primary', xlog: { location: 1 }, replication }
         : {
             ...own,
             role: 'replica',

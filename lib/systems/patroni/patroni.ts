@@ -14,7 +14,7 @@ import {
   requiredIndexOf,
 } from './members.ts';
 import { rules } from './rules.ts';
-import { STATES } from './states.ts';
+import { STATES, statesBeside } from './states.ts';
 
 /** Of `loop_wait` and `retry_timeout`. A member reads its store once in each loop. */
 const DEFAULT_SECONDS = 10;
@@ -80,6 +80,7 @@ const leader: Rules<
       mapDefault: null,
     },
   ],
+  quorate_patroni_sync_standbys: { strings: 'replication[?sync_state!=async].application_name', default: 0 },
   states: { table: STATES },
   sources: { derive: ({ nativeRole }) => (nativeRole === 'standby_leader' ? ['standby_cluster'] : null) },
   runningSources: {
@@ -128,7 +129,6 @@ const leader: Rules<
     ],
   },
   quorate_patroni_timeline: { json: 'timeline' },
-  quorate_patroni_sync_standbys: { strings: 'replication[?sync_state!=async].application_name', default: 0 },
   refusal: {
     derive: ({ role, replicasNeeded, quorate_patroni_sync_standbys: standbys }) =>
       role === 'leader' && replicasNeeded === 1 && standbys === 0 ? 'replicas' : null,
@@ -251,6 +251,7 @@ export const patroni: System = {
   indexPerTerm: true,
   leadership: 'lock',
   maintenanceAlarms: /^pause$/,
+  statesBeside,
   forgets: true,
   electionTimeoutMs: 5000,
   // PostgreSQL notices a silent replica after `wal_sender_timeout`: 60 s by default.

@@ -1,5 +1,6 @@
+import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { StateTable } from '#lib/consensus/readings/rules.ts';
-import { IDLE, WORKING } from '#lib/consensus/readings/states.ts';
+import { IDLE, NOTED, WORKING } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 
 const PASSING: ListedState = { is: 'passing', ...IDLE };
@@ -78,6 +79,14 @@ export const STATES: StateTable = {
     read: { field: 'streaming' },
     values: { streaming: WORKING, 'in archive recovery': NOT_STREAMING, none: NOT_STREAMING },
   },
+  sync_state: {
+    read: {
+      // Only the primary knows its standbys.
+      derive: ({ role, isSynchronous, quorate_patroni_sync_standbys: standbys }) =>
+        role === 'leader' && isSynchronous === true && standbys === 0 ? 'none in sync' : null,
+    },
+    values: { 'none in sync': { ...NOTED, meaning: 'state.patroni.no-sync-standby' } },
+  },
   // From PostgreSQL 14 on, Patroni resumes it, unless it is paused itself.
   ...flag('xlog.paused', {
     ...WORKING,
@@ -93,3 +102,11 @@ export const STATES: StateTable = {
   ...tag('nofailover', { ...WORKING, votes: false }),
   ...tag('noloadbalance', { ...WORKING, serves: false }),
 };
+
+const OLD_TIMELINE: ListedState = { ...NOT_STREAMING, meaning: 'state.patroni.old-timeline' };
+
+/** A replica that streams reaches the new timeline by itself. */
+export const statesBeside: NonNullable<Adapter['statesBeside']> = ({ term, streaming }, primary) =>
+  typeof term === 'number' && term < Number(primary.term) && streaming !== 'streaming'
+    ? [{ words: `timeline: ${term}`, state: OLD_TIMELINE }]
+    : [];

@@ -1,7 +1,5 @@
 import { limitRule } from '../limit-rule.ts';
-import { alarmRule, tested } from '../tested-rule.ts';
-
-const MINUTES = 60_000;
+import { alarmRule, MINUTES, systemRule } from '../system-rule.ts';
 
 export const rules = [
   alarmRule('rabbitmq', 'memory', 'node', {
@@ -38,24 +36,15 @@ export const rules = [
     usedShare: 0.8,
     forMs: 10 * MINUTES,
   }),
-  tested(
-    {
-      name: 'RabbitmqQueuesHidden',
-      expr: 'max by (cluster) (quorate_rabbitmq_queues_hidden) == 1',
-      forMs: 2 * MINUTES,
-      severity: 'warning',
-      summary: 'Quorate sees none of the queues of {{ $labels.cluster }}.',
-      description:
-        'A queue that stops would go unnoticed. Give its user empty permissions on each virtual host, with `rabbitmqctl set_permissions`.',
-    },
-    {
-      series: {
-        'quorate_rabbitmq_queues_hidden{cluster="work", node="mq-1"}': '1x20',
-        'quorate_rabbitmq_queues_hidden{cluster="other", node="other-1"}': '0x20',
-      },
-      quietAt: '1m',
-      firesAt: '3m',
-      labels: { cluster: 'work' },
-    },
-  ),
+  systemRule({
+    name: 'RabbitmqQueuesHidden',
+    per: 'cluster',
+    finding: ['assumption'],
+    measure: 'max by (cluster) (quorate_rabbitmq_queues_hidden) == 1',
+    forMs: 2 * MINUTES,
+    severity: 'warning',
+    summary: 'Quorate sees none of the queues of {{ $labels.cluster }}.',
+    description:
+      'A queue that stops would go unnoticed. Give its user empty permissions on each virtual host, with `rabbitmqctl set_permissions`.',
+  }),
 ];

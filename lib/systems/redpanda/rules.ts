@@ -1,4 +1,4 @@
-import { alarmRule } from '../tested-rule.ts';
+import { alarmRule } from '../system-rule.ts';
 
 export const rules = [
   alarmRule('redpanda', 'high_disk_usage', 'cluster', {

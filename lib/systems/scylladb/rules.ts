@@ -1,4 +1,4 @@
-import { alarmRule } from '../tested-rule.ts';
+import { alarmRule } from '../system-rule.ts';
 
 export const rules = [
   alarmRule('scylladb', 'group0_aborted', 'node', {

@@ -1,54 +1,38 @@
 import { limitRule } from '../limit-rule.ts';
-import { tested } from '../tested-rule.ts';
-
-const MINUTES = 60_000;
+import { MINUTES, systemRule } from '../system-rule.ts';
 
 export const rules = [
-  tested(
-    {
-      name: 'ZooKeeperOutstandingRequests',
-      expr: 'quorate_zookeeper_outstanding_requests > 100',
-      forMs: 5 * MINUTES,
-      severity: 'warning',
-      summary: '{{ $labels.node }} has too many requests in its queue.',
-      description:
-        '{{ $value }} requests have been waiting for {for}. Check whether its disk is slow, and which clients of {{ $labels.cluster }} send so many.',
-    },
-    {
+  systemRule({
+    name: 'ZooKeeperOutstandingRequests',
+    per: 'node',
+    measure: 'quorate_zookeeper_outstanding_requests > 100',
+    forMs: 5 * MINUTES,
+    severity: 'warning',
+    summary: '{{ $labels.node }} has too many requests in its queue.',
+    description:
+      '{{ $value }} requests have been waiting for {for}. Check whether its disk is slow, and which clients of {{ $labels.cluster }} send so many.',
+  }),
+  systemRule({
+    name: 'ZooKeeperFollowersNotSynced',
+    per: 'node',
+    state: 'state.zookeeper.unsynced',
+    measure:
+      'quorate_zookeeper_learners - quorate_zookeeper_synced_followers - quorate_zookeeper_synced_observers > 0',
+    example: {
       series: {
-        'quorate_zookeeper_outstanding_requests{cluster="locks", node="zk-1"}': '250x40',
-        'quorate_zookeeper_outstanding_requests{cluster="locks", node="zk-2"}': '12x40',
+        'quorate_zookeeper_learners{cluster="main", node="main-1"}': 4,
+        'quorate_zookeeper_synced_followers{cluster="main", node="main-1"}': 2,
+        'quorate_zookeeper_synced_observers{cluster="main", node="main-1"}': 1,
       },
-      quietAt: '4m',
-      firesAt: '6m',
-      labels: { cluster: 'locks', node: 'zk-1' },
-      value: '250',
-    },
-  ),
-  tested(
-    {
-      name: 'ZooKeeperFollowersNotSynced',
-      inMaintenance: 'withheld',
-      // Only the leader reports these.
-      expr: 'quorate_zookeeper_learners - quorate_zookeeper_synced_followers - quorate_zookeeper_synced_observers > 0',
-      forMs: 5 * MINUTES,
-      severity: 'warning',
-      summary: 'Members of {{ $labels.cluster }} don’t catch up with the leader.',
-      description:
-        '{{ $value }} are connected to {{ $labels.node }}, but not in sync. If a snapshot takes them too long, raise `initLimit`. Otherwise check their disks and network.',
-    },
-    {
-      series: {
-        'quorate_zookeeper_learners{cluster="locks", node="zk-1"}': '4x40',
-        'quorate_zookeeper_synced_followers{cluster="locks", node="zk-1"}': '2x40',
-        'quorate_zookeeper_synced_observers{cluster="locks", node="zk-1"}': '1x40',
-      },
-      quietAt: '4m',
-      firesAt: '6m',
-      labels: { cluster: 'locks', node: 'zk-1' },
       value: '1',
     },
-  ),
+    inMaintenance: 'withheld',
+    forMs: 5 * MINUTES,
+    severity: 'warning',
+    summary: 'Members of {{ $labels.cluster }} don’t catch up with the leader.',
+    description:
+      '{{ $value }} are connected to {{ $labels.node }}, but not in sync. If a snapshot takes them too long, raise `initLimit`. Otherwise check their disks and network.',
+  }),
   limitRule({
     name: 'ZooKeeperFileDescriptors',
     limit: 'file-descriptors',

@@ -59,7 +59,6 @@ const srvr: Rules = {
 /** With the Prometheus metrics provider, quantiles are labels. */
 const numbers: Rules = {
   ...syncing,
-  states: { table: MONITOR_STATES },
   // At `maxCnxns`, or at `maxClientCnxns` for one address.
   refusedClients: numberOf('connection_rejected'),
   fsyncP99Ms: [
@@ -73,6 +72,7 @@ const numbers: Rules = {
   quorate_zookeeper_synced_observers: numberOf('synced_observers'),
   followerCount: { field: 'quorate_zookeeper_synced_followers' },
   votersCounted: { field: 'followerCount', plus: 1 },
+  states: { table: MONITOR_STATES },
   quorate_zookeeper_open_file_descriptors: numberOf('open_file_descriptor_count'),
   quorate_zookeeper_max_file_descriptors: numberOf('max_file_descriptor_count'),
   limits: {

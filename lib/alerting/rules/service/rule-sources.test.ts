@@ -275,7 +275,8 @@ test('the rules of a system are there as long as it is monitored, and stay disab
     system: 'etcd',
     alarm: 'NOSPACE',
   };
-  const values = [{ labels: alarm, value: 1 }];
+  const finding = { __name__: 'quorate_cluster_finding', cluster: 'kv', kind: 'alarm' };
+  const values = [alarm, finding].map((labels) => ({ labels, value: 1 }));
   monitor.samples.appender().append({ at: monitor.clock.now, values, stale: [] });
   await eventually('fires', async () => {
     await monitor.advance(500);

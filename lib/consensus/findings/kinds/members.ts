@@ -125,7 +125,12 @@ export const MEMBER_FAULTS = {
       const { members, leader } = facts.cluster;
       const isHandingOver =
         ruleOf(facts).hasSentinels && facts.now - (leader?.since ?? -Infinity) < HAND_OVER_MS;
-      return !isHandingOver && about(members.filter(({ agrees }) => agrees === false));
+      // Without a primary component, there is nothing to agree with, but members still say that they are outside.
+      const { isByView } = ruleOf(facts);
+      return (
+        !isHandingOver &&
+        about(members.filter(({ agrees, role }) => agrees === false || (isByView && role === 'candidate')))
+      );
     }),
     why: reported((facts, { nodes }) => {
       const { hasQuorum, writes, leader } = facts.view;

@@ -104,6 +104,15 @@ export const NOTES = {
     alerts: ['LeaderChurn'],
     ...unexplained('election'),
   }),
+  'disk-stalls': cause({
+    meaning:
+      'In the last five minutes, one in a hundred syncs of a member’s disk took more than half a second.',
+    effect: 'none',
+    find: reported(({ view }) => about(view.slow.stalls)),
+    why: (_facts, { nodes }) => message('why.disk-stalls', { nodes }),
+    alerts: ['etcdHighFsyncDurations'],
+    next: ({ nodes }) => message('next.slow-disk', { nodes }),
+  }),
   returning: cause({
     meaning: 'A node of a group without votes responds again. It counts from its first heartbeat.',
     effect: 'none',

@@ -208,7 +208,8 @@ export const STATE_NOTES = {
     why: (_facts, evidence) => meaningOf(evidence),
   }),
   'state-lasting': cause({
-    meaning: 'A member reports a switch that some clusters leave on for good. It keeps its vote.',
+    meaning:
+      'A member reports a switch that some clusters leave on for good, or a state with its own alert. It keeps its vote.',
     effect: 'none',
     find: (facts) => statesWhere(facts, ({ state }) => state?.mayLast === true),
     why: (_facts, evidence) => meaningOf(evidence),

@@ -1,6 +1,9 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import type { Reading } from '#lib/model/clusters/reading.ts';
+import { asHistogram } from '#lib/model/clusters/reading.ts';
+import type { Histogram, Reading } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
+
+import { growthOf, quantileOf } from './performance.ts';
 
 /** A write needs two syncs in a row: the leader's and a follower's. */
 const SLOW_MS = { syncMs: 250, requestMs: 500 } as const;
@@ -31,5 +34,28 @@ export const createLatencies = (field: keyof typeof SLOW_MS, staleMs: Readonly<R
       [...slow]
         .flatMap(([node, { from, to }]) => (to - from >= LASTING_MS && now - to < holdsMs ? node : []))
         .sort(),
+  };
+};
+
+/** A disk stalls if one sync in a hundred takes longer. Its mean may be low all the while. */
+export const STALL_SECONDS = 0.5;
+const STALLS = { windowMs: 300_000, stepMs: 30_000 } as const;
+
+/** Follows whose disks have stalled in the last five minutes. Times are monotonic. */
+export const createStalls = () => {
+  const members = new Map<NodeId, { past: { at: Ms; syncs: Histogram }[]; stalledAt: Ms }>();
+  return {
+    take: ({ node, observedAt: at, fields }: Reading): void => {
+      const syncs = asHistogram(fields.fsync);
+      if (syncs === null) return;
+      const past = (members.get(node)?.past ?? []).filter(
+        (each) => at - each.at <= STALLS.windowMs + STALLS.stepMs && each.syncs.count <= syncs.count,
+      );
+      if (at - (past.at(-1)?.at ?? -Infinity) >= STALLS.stepMs) past.push({ at, syncs });
+      const seconds = quantileOf(growthOf(past[0]?.syncs ?? syncs, syncs), 0.99) ?? 0;
+      members.set(node, { past, stalledAt: seconds > STALL_SECONDS ? at : -Infinity });
+    },
+    slow: (now: Ms): NodeId[] =>
+      [...members].flatMap(([node, { stalledAt }]) => (now - stalledAt < STALLS.windowMs ? node : [])).sort(),
   };
 };

@@ -24,6 +24,8 @@ export interface MemberIndexes {
   readonly lag: number | null;
   /** For how long at least the group has been ahead of it. */
   readonly lagMs: Ms | null;
+  /** Where members have no log position: how much older its last write is than the leader's. */
+  readonly writeLagMs?: Ms | null;
   /** Whether it is so far behind that something is wrong with it. */
   readonly isLagging: boolean | null;
   readonly performance: MemberPerformance | null;
@@ -53,6 +55,8 @@ const lastKnownIndex = (known: Fields): string | null =>
 export const LAG_LIMIT = 1000;
 /** How far behind in bytes or transactions a replica may be depends on what is written, so only the time counts. */
 const LAG_LIMIT_MS = 10_000;
+/** An idle MongoDB writes after twenty seconds at the latest, and for a moment only its primary has that entry. */
+export const LAST_WRITE_MS: Ms = 21_000;
 
 /** Null while the member only knows the start of an earlier term. */
 const termStartOf = (known: Fields, term: Term | null): string | null => {
@@ -70,15 +74,30 @@ export const createMemberNumbers = (
     indexPerTerm,
     logUnit,
     protocol,
-  }: Pick<ViewOptions, 'electionTimeoutMs' | 'indexPerTerm' | 'logUnit' | 'protocol'>,
+    leadership,
+  }: Pick<ViewOptions, 'electionTimeoutMs' | 'indexPerTerm' | 'logUnit' | 'protocol' | 'leadership'>,
 ) => {
   const growth = createGrowth();
   const progress = createProgress(electionTimeoutMs, indexPerTerm);
   const predict = createTruncations();
-  const indexesOf = (node: NodeId, stated: Statement | undefined): Omit<MemberIndexes, 'truncation'> => {
+  const isTimed = logUnit === 'byte' || protocol === 'primary-backup' || leadership === 'view';
+  const isLagging = (lag: number | null, lagMs: Ms | null, writeLagMs: Ms | null): boolean | null => {
+    if (lag !== null) return isTimed ? (lagMs ?? 0) >= LAG_LIMIT_MS : lag > LAG_LIMIT;
+    return writeLagMs === null ? null : writeLagMs >= LAST_WRITE_MS + LAG_LIMIT_MS;
+  };
+  const indexesOf = (
+    node: NodeId,
+    stated: Statement | undefined,
+    leader: NodeId | null,
+  ): Omit<MemberIndexes, 'truncation'> => {
     const known = reports.known(node);
     const lag = stated === undefined ? null : progress.lag(stated);
     const lagMs = stated === undefined ? null : progress.lagMs(stated);
+    const [applied, written] = [known.writtenAt, leader === null ? null : reports.known(leader).writtenAt];
+    const writeLagMs =
+      stated !== undefined && typeof applied === 'number' && typeof written === 'number'
+        ? Math.max(0, written - applied)
+        : null;
     return {
       node,
       aliases: reports.aliasesOf(node),
@@ -88,12 +107,8 @@ export const createMemberNumbers = (
       lastIndex: stated?.lastIndex ?? null,
       lag,
       lagMs,
-      isLagging:
-        lag === null
-          ? null
-          : logUnit === 'byte' || protocol === 'primary-backup'
-            ? (lagMs ?? 0) >= LAG_LIMIT_MS
-            : lag > LAG_LIMIT,
+      ...(writeLagMs !== null && { writeLagMs }),
+      isLagging: isLagging(lag, lagMs, writeLagMs),
       performance: stated === undefined ? null : growth.performance(node, known),
       observedAt: stated?.observedAt ?? reports.reportedAt(node),
       lastKnownIndex: lastKnownIndex(known),
@@ -113,7 +128,7 @@ export const createMemberNumbers = (
       const leading = leader !== null && protocol === 'raft' ? statedBy.get(leader) : undefined;
       const truncations = predict([...statedBy.values()], leading);
       return ids.map((node) => ({
-        ...indexesOf(node, statedBy.get(node)),
+        ...indexesOf(node, statedBy.get(node), leader),
         truncation: truncations.get(node) ?? null,
       }));
     },

@@ -6,6 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { ClientEvidence } from '../clients/client-checks.ts';
 import { divergenceOf } from '../log/divergence.ts';
+import { LAST_WRITE_MS } from '../log/member-numbers.ts';
 import { isSetAside } from '../members/set-aside.ts';
 import type { ClusterSnapshot } from '../view.ts';
 import { seemsCutOff, withCutOff } from './reach.ts';
@@ -19,8 +20,6 @@ export type MemberObstacle = (typeof OBSTACLES)[number];
 
 /** Some members' positions are known only through the leader, and so are a few seconds old. */
 const BEHIND_MS: Ms = 5000;
-/** An idle MongoDB writes after twenty seconds at the latest, and for a moment only its primary has that entry. */
-const LAST_WRITE_MS: Ms = 21_000;
 /** Any member is behind for a moment after its restart, or during a burst of writes. */
 const LASTING_MS: Ms = 5000;
 
@@ -63,13 +62,14 @@ const lacksRequiredIndex = ({ members, leader }: ClusterSnapshot, known: Known, 
   return leaders.some((each) => position < Number(known(each).requiredIndex ?? 0));
 };
 
-const isBehind = ({ members, leader, readingMs }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
+const isBehind = ({ members, readingMs }: ClusterSnapshot, node: NodeId): boolean => {
   const own = members.find((each) => each.node === node);
-  if (own?.isLagging === true || (own?.lagMs ?? 0) >= BEHIND_MS + readingMs || own?.truncation != null)
-    return true;
-  const applied = known(node).writtenAt;
-  const written = known(leader.node ?? node).writtenAt;
-  return typeof applied === 'number' && typeof written === 'number' && written - applied > LAST_WRITE_MS;
+  return (
+    own?.isLagging === true ||
+    (own?.lagMs ?? 0) >= BEHIND_MS + readingMs ||
+    (own?.writeLagMs ?? 0) > LAST_WRITE_MS ||
+    own?.truncation != null
+  );
 };
 
 const hasBrokenLink = ({ cluster }: ClusterSnapshot, node: NodeId): boolean =>
@@ -106,7 +106,7 @@ export const obstacleOf = (
   if (seemsCutOff(view.cluster, view.outlook.statedBy, stated) || clients.failing.has(node)) return 'cut-off';
   if (stated.followsUnknown || view.outlook.groups?.lacksReportOf(node) === true) return 'unread';
   if (isSetAside(view, node)) return null;
-  if (isBehind(view, known, node) || lacksRequiredIndex(view, known, node)) return 'behind';
+  if (isBehind(view, node) || lacksRequiredIndex(view, known, node)) return 'behind';
   const hasUnknownState = stated.states?.some(({ state }) => state === null) === true;
   return divergenceOf(view, known, node) ?? (hasUnknownState ? 'unread' : null);
 };

@@ -61,7 +61,7 @@ const invalid = (problems: readonly ConfigProblem[]): Error =>
 
 /** Reads the file that promtool takes for the same option. */
 export const accessIn = (file: string): Access => {
-  const parsed = parseConfig(decodeText(readFileSync(file)), file);
+  const parsed = parseConfig(decodeText(readFileSync(file), file), file);
   if (!parsed.ok) throw invalid(parsed.problems);
   const reading = createReading(parsed, file, (report) => createAccessReader(file, report));
   const keys = parseKeys(

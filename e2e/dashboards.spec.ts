@@ -144,7 +144,7 @@ test('an untitled panel from a v2 file keeps its name and its warning, and a sec
   const send = async (warning: string): Promise<void> => {
     await openPage(page, `${sample.url}/dashboards`);
     await button('Import from Grafana').click();
-    const buffer = Buffer.from(`\uFEFF${backupsAs(warning)}`, 'utf16le');
+    const buffer = Buffer.from(`\uFEFF${backupsAs(warning)}`);
     await page
       .getByLabel('YAML or JSON file')
       .setInputFiles({ name: 'backups.yaml', mimeType: 'application/yaml', buffer });

@@ -136,7 +136,8 @@ export const ImportForm = () => {
         onChange={({ target }) =>
           void target.files?.[0]
             ?.arrayBuffer()
-            .then((bytes) => setText(decodeText(new Uint8Array(bytes))), showFailure)
+            .then((bytes) => setText(decodeText(new Uint8Array(bytes))))
+            .catch(showFailure)
         }
       />
       <TextField label={t('dashboards.json')} error={undefined} rows={12} value={text} onChange={setText} />

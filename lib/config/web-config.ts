@@ -153,7 +153,7 @@ const tlsOf = (keys: z.infer<typeof tlsKeys>, { access }: Reading): ServerTls | 
  */
 export const readWebConfig = (file: string | undefined): WebConfig => {
   if (!file) return { tls: null, headers: {}, warnings: [], files: [] };
-  const parsed = parseConfig(decodeText(readFileSync(file)), file);
+  const parsed = parseConfig(decodeText(readFileSync(file), file), file);
   if (!parsed.ok) throw new Error(parsed.problems.map(problemText).join('\n'));
   const reading = createReading(parsed, file, (report) => createAccessReader(file, report));
   const { problems, warnings, places, access } = reading;

@@ -97,7 +97,8 @@ test('null counts as absent, an odd entry costs only itself, and a broken file k
     ['[{"targets":["h:1"],"labels":null}]', {}, 0],
     ['[{"Targets":["h:1"],"Labels":{"a":null,"b":"null","c":1.10}}]', { b: 'null', c: '1.10' }, 0],
     ['- targets:\n  # - old\n- targets: [h:1]\n  labels:\n-\n---\n', {}, 0],
-    [Buffer.from('\uFEFF- targets: [h:1]', 'utf16le'), {}, 0],
+    ['\uFEFF- targets: [h:1]', {}, 0],
+    [Buffer.from('\uFEFF- targets: [h:1]', 'utf16le'), { old: '1' }, 1],
     ['[7, {targets: x}, {targets: [~, {}, h:1], labels: {a: [], b: c}}]', { b: 'c' }, 5],
     ['[{"targets":', { old: '1' }, 1],
   ] as const) {

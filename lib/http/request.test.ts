@@ -85,10 +85,11 @@ test('a body of more than 4 MiB is refused before all of it has arrived', async 
   assert.ok(sent < 80, `${sent} parts were read`);
 });
 
-test('a body may be a file with a byte order mark, also in UTF-16', async () => {
-  for (const encoding of ['utf8', 'utf16le'] as const) {
+test('a body may be a file with a byte order mark, and one in UTF-16 gets an error that says what to do', async () => {
+  const read = (encoding: BufferEncoding): Promise<unknown> => {
     const body = Buffer.from('\uFEFF{"name":"订单"}', encoding);
-    const request = new Request('http://127.0.0.1/', { method: 'POST', body });
-    assert.deepEqual(await bodyOf(request, z.unknown()), { name: '订单' });
-  }
+    return bodyOf(new Request('http://127.0.0.1/', { method: 'POST', body }), z.unknown());
+  };
+  assert.deepEqual(await read('utf8'), { name: '订单' });
+  await assert.rejects(read('utf16le'), /the body is in UTF-16; save it as UTF-8/);
 });

@@ -4,6 +4,7 @@ import type { z } from 'zod';
 
 import { LANGS } from '#lib/messages/lang.ts';
 import type { Lang } from '#lib/messages/lang.ts';
+import { messageOf } from '#lib/model/message-of.ts';
 import { decodeText } from '#lib/model/strings/decode-text.ts';
 import { Reservation } from '#lib/runtime/body-budget.ts';
 
@@ -73,8 +74,14 @@ export const bytesOf = async (request: Request, maxBytes: number): Promise<Uint8
 };
 
 /** Reads a body as text, up to 4 MiB. It may be a file as somebody saved it. */
-export const textOf = async (request: Request): Promise<string> =>
-  decodeText(await bytesOf(request, BODY_LIMIT_BYTES));
+export const textOf = async (request: Request): Promise<string> => {
+  const bytes = await bytesOf(request, BODY_LIMIT_BYTES);
+  try {
+    return decodeText(bytes, 'the body');
+  } catch (cause) {
+    throw new Problem('bad-request', messageOf(cause), 'body');
+  }
+};
 
 /**
  * Validates data from a request. Throws a problem that names the invalid field.

@@ -10,10 +10,10 @@ import { eventually, send, startQuorate } from '../testdata/quorate.ts';
 import { serve } from '../testdata/servers.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorate-files-'));
-/** Saves a file as Windows PowerShell does. */
+/** Saves a file as Windows PowerShell does with `-Encoding utf8`. */
 const write = (name: string, content: string): void => {
   mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-  writeFileSync(path.join(folder, name), `\uFEFF${content.replaceAll('\n', '\r\n')}`, 'utf16le');
+  writeFileSync(path.join(folder, name), `\uFEFF${content.replaceAll('\n', '\r\n')}`);
 };
 
 const received: string[] = [];

@@ -83,7 +83,7 @@ export const createLogRoutes = (append: Receiver, clock: Clock): readonly PushRo
   /** Loki’s clients send everything but JSON as a protobuf message in a snappy block, whatever the headers say. */
   const receiveLoki = inText((request) =>
     contentTypeOf(request) === JSON_TYPE
-      ? store(request, valuesInText, (body) => parseLokiJson(decodeText(body)))
+      ? store(request, valuesInText, (body) => parseLokiJson(decodeText(body, 'the body')))
       : store(request, valuesInProtobuf, parseLokiProtobuf, 'snappy'),
   );
 
@@ -100,7 +100,7 @@ export const createLogRoutes = (append: Receiver, clock: Clock): readonly PushRo
   );
 
   const receiveNdjson = inText((request) =>
-    store(request, valuesInText, (body) => parseNdjson(decodeText(body), clock.wall())),
+    store(request, valuesInText, (body) => parseNdjson(decodeText(body, 'the body'), clock.wall())),
   );
 
   const receiveSyslog = inText((request) =>

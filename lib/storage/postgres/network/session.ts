@@ -69,7 +69,7 @@ const sslOf = ({ sslMode, tls }: PostgresSettings, host: string): ConnectionOpti
 
 const passwordOf = async ({ password, passwordFile }: PostgresSettings): Promise<string> => {
   const content = passwordFile === null ? null : await readFile(passwordFile).catch(() => null);
-  const current = content === null ? password : decodeText(content).trim();
+  const current = content === null ? password : decodeText(content, 'its password file').trim();
   if (!current) throw new Error('it asks for a password; set storage.postgres.password_file');
   return current;
 };

@@ -121,16 +121,16 @@ export const createMonitor = ({
   let maintained: ReadonlySet<NodeId> = new Set();
   const provenReads = createProvenReads(groups);
   const reachedLimits = createReachedLimits(registry);
-  const clusterEvaluator = createClusterEvaluator(
-    parts,
+  const clusterEvaluator = createClusterEvaluator({
+    ...parts,
     schedule,
-    memberReports,
-    (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
-    provenReads.has,
-    planning.leaderOf,
-    reachedLimits.of,
-    pods.causeOf,
-  );
+    reports: memberReports,
+    stoppableIn: (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
+    isReadProven: provenReads.has,
+    plannedLeaderOf: planning.leaderOf,
+    reachedLimitOf: reachedLimits.of,
+    podCauseOf: pods.causeOf,
+  });
   const readTimes = createReadTimes(groups);
   const held = createHeldRequests(nodes);
   const periodicSeries = createPeriodicSeries(parts);

@@ -189,12 +189,11 @@ const changeMonitor = (projection: LiveProjection, kind: NewEvent['kind'], chang
 const followClock = ({ nodes, clusters, alerts, incidents }: LiveProjection, start: NewEvent): void => {
   const backMs = start.kind === 'monitor.started' ? lastAliveOf(start) - start.at : 0;
   if (backMs <= 0 || backMs > MAX_BACK_MS) return;
-  const moveAll = <Key, Status>(all: Map<Key, Status>): void =>
-    all.forEach((status, id) => all.set(id, setBack(status, start.at, backMs)));
-  moveAll(nodes);
-  moveAll(clusters);
-  moveAll(alerts);
-  moveAll(incidents);
+  const move = setBack(start.at, backMs);
+  for (const [id, node] of nodes) nodes.set(id, move.node(node));
+  for (const [id, cluster] of clusters) clusters.set(id, move.cluster(cluster));
+  for (const [id, alert] of alerts) alerts.set(id, move.alert(alert));
+  for (const [id, incident] of incidents) incidents.set(id, move.incident(incident));
 };
 
 const BACK: readonly NewEvent['kind'][] = ['node.up', 'node.recovering', 'node.cleared', 'node.restarted'];

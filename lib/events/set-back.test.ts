@@ -8,16 +8,35 @@ import { reduceAll } from './reduce.ts';
 import { setBack } from './set-back.ts';
 
 test('times of the past and the end of an acknowledgement move back, but no other number does', () => {
-  const kept = { since: 10, count: 9000, incarnation: { startedAt: 9000 } };
-  assert.equal(setBack(kept, 1000, 8000), kept);
+  const move = setBack(1000, 8000);
+  const alert = {
+    ...({ id: 'a', ruleId: 'r', rule: 'R', state: 'firing', severity: 'warning', limit: null } as const),
+    ...{ labels: {}, annotations: {}, since: 10, value: 9000, forMs: 9000 },
+  };
   assert.deepEqual(
-    setBack(
-      { kept, findings: [{ since: 8900 }], firedAt: 9500, acknowledgement: { at: 8950, until: 20_000 } },
-      1000,
-      8000,
-    ),
-    { kept, findings: [{ since: 900 }], firedAt: 1000, acknowledgement: { at: 950, until: 12_000 } },
+    move.alert({ ...alert, firedAt: 9500, acknowledgement: { by: 'x', at: 8950, until: 20_000 } }),
+    {
+      ...alert,
+      firedAt: 1000,
+      acknowledgement: { by: 'x', at: 950, until: 12_000 },
+    },
   );
+  const incident = (since: number) => {
+    const text = { code: 'x', params: { sinceAt: since, count: 9000 } };
+    return {
+      ...({
+        id: '1',
+        severity: 'warning',
+        endedAt: null,
+        next: null,
+        correction: null,
+        owner: null,
+      } as const),
+      ...{ since, clusters: [], nodes: [], news: [text], causes: [{ key: 'k', since, text }] },
+      outages: [{ cluster: 'kv', ms: 9000, since }],
+    };
+  };
+  assert.deepEqual(move.incident(incident(8900)), incident(900));
 });
 
 test('after a start with an earlier time, a node has been down as long as before, unless that clock is days behind', () => {

@@ -1,6 +1,9 @@
 import type { NewEvent } from '#lib/model/event.ts';
+import type { Text } from '#lib/model/text.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
+
+import type { AlertStatus, ClusterStatus, IncidentStatus, NodeStatus } from './projection.ts';
 
 /** A start that went back further probably has a wrong clock itself, so earlier times are kept as they are. */
 export const MAX_BACK_MS: Ms = 4 * DAY_MS;
@@ -9,24 +12,61 @@ export const MAX_BACK_MS: Ms = 4 * DAY_MS;
 export const lastAliveOf = ({ at, detail }: NewEvent): Ms =>
   typeof detail.lastAliveAt === 'number' ? detail.lastAliveAt : at;
 
-/** The fields with a past time by our clock. `startedAt` is by the clock of a node. */
-const PAST = /^(?:since|at)$|Since$|(?<!^started)At$/;
-
 /**
- * Moves the times that a start has put into the future, or durations would be negative until the former time came again.
- * @returns the value itself if it has none
+ * Moves the times that a start at `at` has put into the future, or durations would be negative until the former time came again.
+ * The start of a node's process is by its own clock, and stays.
  */
-export const setBack = <Value>(value: Value, at: Ms, backMs: Ms): Value => {
-  if (typeof value !== 'object' || value === null) return value;
-  // The end of an acknowledgement moves with its start.
-  const hasMoved = 'at' in value && typeof value.at === 'number' && value.at > at;
-  const moved = (key: string, each: unknown): unknown => {
-    if (typeof each !== 'number') return setBack(each, at, backMs);
-    if (key === 'until' && hasMoved) return each - backMs;
-    return PAST.test(key) && each > at ? Math.min(at, each - backMs) : each;
+export const setBack = (at: Ms, backMs: Ms) => {
+  const moved = (time: Ms): Ms => (time > at ? Math.min(at, time - backMs) : time);
+  const times = <Value extends object>(value: Value, ...keys: (keyof Value)[]): Value => {
+    const changes = keys.flatMap((key) => {
+      const time = value[key];
+      return typeof time === 'number' ? [[key, moved(time)]] : [];
+    });
+    return { ...value, ...Object.fromEntries(changes) };
   };
-  const entries = Object.entries(value);
-  const next = entries.map(([key, each]) => [key, moved(key, each)] as const);
-  if (next.every(([, each], i) => Object.is(each, entries[i]?.[1]))) return value;
-  return (Array.isArray(value) ? next.map(([, each]) => each) : Object.fromEntries(next)) as Value; // only numbers differ
+  const since = <Value extends { readonly since: Ms | null }>(value: Value): Value => times(value, 'since');
+  const text = ({ code, params }: Text): Text => ({ code, params: times(params, 'sinceAt') });
+  const told = <Value extends { readonly since: Ms; readonly news: readonly Text[] }>(
+    value: Value,
+  ): Value => ({
+    ...since(value),
+    news: value.news.map(text),
+  });
+  return {
+    node: (node: NodeStatus): NodeStatus => times(node, 'since', 'conditionsSince', 'lastHeardAt'),
+    cluster: ({ findings, diagnosis, ...cluster }: ClusterStatus): ClusterStatus => ({
+      ...since(cluster),
+      sentence: text(cluster.sentence),
+      why: cluster.why && text(cluster.why),
+      leader: cluster.leader && since(cluster.leader),
+      ...(findings && { findings: findings.map((finding) => times(finding, 'since', 'extendedAt')) }),
+      ...(diagnosis && { diagnosis: told(diagnosis) }),
+    }),
+    alert: ({ held, acknowledgement: given, ...alert }: AlertStatus): AlertStatus => ({
+      ...times(alert, 'since', 'firedAt', 'keptSince'),
+      ...(held && { held: since(held) }),
+      // The end of an acknowledgement moves with its start.
+      ...(given && {
+        acknowledgement: {
+          ...times(given, 'at'),
+          until: given.until !== null && given.at > at ? given.until - backMs : given.until,
+        },
+      }),
+    }),
+    incident: ({ summary, worst, outages, causes, ...incident }: IncidentStatus): IncidentStatus => ({
+      ...times(told(incident), 'endedAt'),
+      ...(summary && {
+        summary: {
+          ...summary,
+          title: text(summary.title),
+          impact: summary.impact.map(text),
+          cause: summary.cause.map(text),
+        },
+      }),
+      ...(worst && { worst: told(worst) }),
+      ...(outages && { outages: outages.map(since) }),
+      ...(causes && { causes: causes.map((cause) => ({ ...since(cause), text: text(cause.text) })) }),
+    }),
+  };
 };

@@ -6,6 +6,8 @@ import { observersOf } from '#lib/detection/monitor-config.ts';
 import type { Decision } from '#lib/detection/nodes/verdict.ts';
 import { FRESH_MS, placeOf } from '#lib/detection/witnesses.ts';
 import { MAX_MEMBERS } from '#lib/diagnosis/diagnoser.ts';
+import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
+import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -21,6 +23,10 @@ const UP: Decision = { state: 'up', flags: [], certainty: { kind: 'certain', con
 const DRIFT_MS: Ms = 50;
 const MAX_INFLATED_BYTES = 64 * 1024 * 1024;
 
+/** Undefined: the check wasn't sent, or a later release has a result that this one doesn't know. */
+const resultIn = (body: Buffer | null): ClientResult | undefined =>
+  body === null ? undefined : ClientResultSchema.safeParse(JSON.parse(body.toString())).data;
+
 /** Passes on what targets have answered an observer. @throws if the bodies are damaged or too large */
 const relay = ({ state, clock, step }: Watching, answers: Report['answers'], madeAt: Ms): void => {
   if (answers.length === 0) return;
@@ -34,7 +40,9 @@ const relay = ({ state, clock, step }: Watching, answers: Report['answers'], mad
     maxOutputLength -= body?.length ?? 0;
     const monoAt = madeAt - ageMs;
     const at = Math.round(clock.wall() - (clock.mono() - monoAt));
-    step({ kind: 'answer', key, answer: { ...rest, body, monoAt, at, sentAt: at - (rest.rttMs ?? 0) } });
+    const isCheck = state.probes().get(key)?.target.kind === 'client';
+    const said = isCheck ? { body: null, result: resultIn(body) } : { body };
+    step({ kind: 'answer', key, answer: { ...rest, ...said, monoAt, at, sentAt: at - (rest.rttMs ?? 0) } });
   }
 };
 

@@ -59,7 +59,7 @@ export const ReportSchema = z.object({
       hold: HoldSchema.optional(),
       isPaused: z.literal(true).optional(),
       countedBy: z.enum(['ssh', 'mysql']).optional(),
-      /** Deflated. */
+      /** Deflated. Of a client check, it is the result as JSON. */
       body: z.base64().nullable(),
       expiries: z.object({ server: z.number(), client: z.number().nullable() }).optional(),
     }),

@@ -58,7 +58,7 @@ export const createReporting = (
   const takeAnswers = (at: Ms): Report['answers'] => {
     const all = [...answers.values()].sort((a, b) => a.monoAt - b.monoAt);
     answers.clear();
-    return all.map(({ at: _at, sentAt: _sentAt, date: _date, monoAt, body, ...rest }) => ({
+    return all.map(({ at: _at, sentAt: _sentAt, date: _date, monoAt, body, result: _result, ...rest }) => ({
       ...rest,
       ageMs: at - monoAt,
       body: body && deflateSync(body, { level: 1 }).toString('base64'),
@@ -71,7 +71,8 @@ export const createReporting = (
       const spec = relayed.size === 0 ? undefined : state.probes().get(key);
       if (spec === undefined || !relayed.has(spec.job)) return;
       const address = state.nodes.get(spec.node)?.runtime.plan.address ?? '';
-      const body = spec.reads === null ? null : answer.body && Uint8Array.from(answer.body);
+      const own = spec.reads === null ? null : answer.body && Uint8Array.from(answer.body);
+      const body = answer.result === undefined ? own : Buffer.from(JSON.stringify(answer.result));
       answers.set(key, { ...answer, body, pool: spec.job, address, endpoint: spec.endpoint });
     },
     report: (): Report => {

@@ -25,8 +25,8 @@ const outcomeOf = async (members: string, isLeader: boolean): Promise<string> =>
     () => assert.fail(),
     { clock: systemClock, connector: createConnector(), onReset: () => undefined },
   );
-  const { body } = await new Promise<ProbeAnswer>((done) => void prober.probe(false, done));
-  return ClientResultSchema.parse(JSON.parse(String(body))).outcome;
+  const { result } = await new Promise<ProbeAnswer>((done) => void prober.probe(false, done));
+  return ClientResultSchema.parse(result).outcome;
 };
 
 test('one member’s denial hides no failed write, unless that member leads', async () => {
@@ -110,8 +110,8 @@ test('a passing refusal is no failure, and hides the outage after it for seconds
     );
     const outcomes = [];
     for (; now <= 3000; now += 1000) {
-      const { body } = await new Promise<ProbeAnswer>((done) => void prober.probe(false, done));
-      outcomes.push(ClientResultSchema.parse(JSON.parse(String(body))).outcome);
+      const { result } = await new Promise<ProbeAnswer>((done) => void prober.probe(false, done));
+      outcomes.push(ClientResultSchema.parse(result).outcome);
     }
     assert.deepEqual(outcomes, ['denied', 'denied', 'failed', 'failed']);
   }

@@ -133,7 +133,7 @@ const connectOnce = async (
 };
 
 /**
- * Does what a client of a system does, and answers with the `ClientResult` as its body. A check that wasn't sent has none.
+ * Does what a client of a system does, and answers with a `result`. A check that wasn't sent has none.
  * @param load gets the request; undefined: the system has none
  */
 export const createClientProber = (
@@ -186,9 +186,7 @@ export const createClientProber = (
         if (result === null) return landing.land('timeout', NOT_SENT);
         // Only a success proves that our own network works.
         const isOk = result.outcome === 'ok';
-        landing.land(isOk ? 'ok' : 'unreachable', isOk ? null : (result.error ?? result.outcome), {
-          body: Buffer.from(JSON.stringify(result)),
-        });
+        landing.land(isOk ? 'ok' : 'unreachable', isOk ? null : (result.error ?? result.outcome), { result });
       };
       check({ target, clock, connector, caller, signal: stop.signal }).then(land, (cause: unknown) =>
         land(faultOf(cause, stop.signal)),

@@ -131,7 +131,7 @@ export class Landing {
   land(
     outcome: ProbeAnswer['outcome'],
     error: string | null,
-    more: Partial<Pick<ProbeAnswer, 'body' | 'status' | 'date' | 'accepted'>> = {},
+    more: Partial<Pick<ProbeAnswer, 'body' | 'result' | 'status' | 'date' | 'accepted'>> = {},
   ): void {
     if (this.hasLanded) return;
     this.hasLanded = true;
@@ -145,6 +145,7 @@ export class Landing {
       rttMs: outcome === 'timeout' ? null : monoAt - this.#sentMono,
       error: error && shortened(error),
       body: more.body ?? null,
+      result: more.result,
       status: more.status ?? null,
       date: more.date,
       accepted: more.accepted,

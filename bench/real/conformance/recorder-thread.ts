@@ -23,7 +23,8 @@ const system = systemOf(loaded.config.clusters[0]?.system ?? '');
 const post = (message: Response | Reset | Listed[]): void => parentPort?.postMessage(message);
 
 /** Of metrics, only those that the system's rules read. */
-const textOf = (endpoint: string, { body }: ProbeAnswer): string | null => {
+const textOf = (endpoint: string, { body, result }: ProbeAnswer): string | null => {
+  if (result !== undefined) return JSON.stringify(result);
   if (body === null) return null;
   const parse = system?.endpoints[endpoint]?.parse;
   const families =

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
 import { shorten } from '#lib/model/strings/shorten.ts';
-import { parseGoDuration } from '#lib/alerting/rules/template/time-parse.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { parseDuration } from '#lib/model/time.ts';
+import { parseGoDuration } from '#lib/model/units/go-duration.ts';
 
 import { defineReceiverType, httpUrl, lineTemplate, template } from './receiver-type.ts';
 

@@ -3,11 +3,12 @@ import { asText } from '#lib/alerting/rules/template/function.ts';
 import type { TemplateFunctions } from '#lib/alerting/rules/template/function.ts';
 import { timeOf, ZERO_TIME_MS } from '#lib/alerting/rules/template/methods.ts';
 import { formatTime } from '#lib/alerting/rules/template/time-format.ts';
-import { parseGoDuration, parseTime } from '#lib/alerting/rules/template/time-parse.ts';
+import { parseTime } from '#lib/alerting/rules/template/time-parse.ts';
 import { durationValue, valueText } from '#lib/alerting/rules/template/value.ts';
 import type { ListValue, MapValue, Value } from '#lib/alerting/rules/template/value.ts';
 import { utcOffsetMinutes } from '#lib/model/local-time.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { parseGoDuration } from '#lib/model/units/go-duration.ts';
 
 import { itemsOf, texts } from './template-data.ts';
 import { toJson } from './template-json.ts';

@@ -1,5 +1,6 @@
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import { parseInstant } from '#lib/model/time.ts';
+import { parseGoDuration } from '#lib/model/units/go-duration.ts';
 
 import type { Convert, JsonValue, Scope } from './rules.ts';
 
@@ -15,26 +16,6 @@ const rebase = (value: FieldValue, hex: 'read' | 'write'): FieldValue => {
   if (hex === 'read') return /^[0-9a-f]{1,16}$/i.test(text) ? BigInt(`0x${text}`).toString() : null;
   return /^\d{1,20}$/.test(text) ? BigInt(text).toString(16) : null;
 };
-
-const GO_UNITS: Readonly<Record<string, number>> = {
-  h: 3_600_000,
-  m: 60_000,
-  s: 1000,
-  ms: 1,
-  µs: 1e-3,
-  μs: 1e-3, // the Greek letter, which Go also reads
-  us: 1e-3,
-  ns: 1e-6,
-};
-const GO_DURATION = /^(?:\d+(?:\.\d+)?(?:h|ms?|s|[µ\u03bcu]s|ns))+$/;
-
-const goDuration = (text: string): number | null =>
-  GO_DURATION.test(text)
-    ? [...text.matchAll(/([\d.]+)([^\d.]+)/g)].reduce(
-        (sum, [, amount, unit = '']) => sum + Number(amount) * (GO_UNITS[unit] ?? 0),
-        0,
-      )
-    : null;
 
 type Step = (value: FieldValue, scope: Scope) => FieldValue;
 
@@ -93,7 +74,8 @@ export const conversionOf = (rule: Convert, findOther: ((scope: Scope) => FieldV
   if (map !== undefined) steps.push(mapping(rule));
   if (scale !== undefined) steps.push(scaling(scale));
   if (plus !== undefined) steps.push((value) => (typeof value === 'number' ? value + plus : null));
-  if (ms !== undefined) steps.push(ofText((text) => (ms === 'time' ? parseInstant(text) : goDuration(text))));
+  if (ms !== undefined)
+    steps.push(ofText((text) => (ms === 'time' ? parseInstant(text) : parseGoDuration(text))));
   if (below !== undefined) steps.push((value) => (typeof value === 'number' ? value < below : null));
   if (fallback !== undefined) steps.push((value) => value ?? fallback);
   return steps.reduce((first, next) => (value, scope) => next(first(value, scope), scope));

@@ -48,20 +48,23 @@ const setUp = () => {
   registry.sync(plan, loaded.config.detection, at);
   const failures = createFailures('m', output, registry.nodes);
   const isolation = createIsolation(output, health, registry.nodes);
-  const clusterEvaluator = createClusterEvaluator(
-    {
-      witnesses: createWitnesses(),
-      output,
-      failures,
-      registry,
-      health,
-      isolation,
-      derivedMetrics,
-      versions,
-    },
-    createSchedule(registry.changed),
-    { catchUp: () => undefined },
-  );
+  const clusterEvaluator = createClusterEvaluator({
+    witnesses: createWitnesses(),
+    output,
+    failures,
+    registry,
+    health,
+    isolation,
+    derivedMetrics,
+    versions,
+    schedule: createSchedule(registry.changed),
+    reports: { catchUp: () => undefined },
+    stoppableIn: () => [],
+    isReadProven: () => true,
+    plannedLeaderOf: () => null,
+    reachedLimitOf: () => undefined,
+    podCauseOf: () => undefined,
+  });
   const round = (mono: number, isFull: boolean): void => {
     clusterEvaluator.begin({ wall: 1000, mono }, isFull);
     while (clusterEvaluator.hasNext()) clusterEvaluator.next({ wall: 1000, mono });

@@ -28,17 +28,23 @@ const followsLeader = ({ adapter, writeCheck }: Group['plan']): boolean =>
     ({ ofLeader, ofCluster }) => ofLeader === true || ofCluster === true,
   );
 
+interface ClusterEvaluatorOptions extends EvaluatorOptions {
+  readonly schedule: Schedule<Group>;
+  readonly reports: Pick<MemberReports, 'catchUp'>;
+  /** The failing members that a next step may stop. */
+  readonly stoppableIn: (group: Group, at: Ms) => readonly NodeId[];
+  /** Whether the read check has ever worked at a member. */
+  readonly isReadProven: (cluster: string, node: NodeId) => boolean;
+  /** The leader that the probes of a cluster follow. */
+  readonly plannedLeaderOf: (cluster: string) => NodeId | null;
+  readonly reachedLimitOf: (node: NodeId) => NodeLiveness['reachedLimit'];
+  readonly podCauseOf: (node: NodeId) => NodeLiveness['pod'];
+}
+
 /** Evaluates groups from member statements and node states, and emits what changed. */
-export const createClusterEvaluator = (
-  options: EvaluatorOptions,
-  schedule: Schedule<Group>,
-  reports: Pick<MemberReports, 'catchUp'>,
-  stoppableIn: (group: Group, at: Ms) => readonly NodeId[] = () => [],
-  isReadProven: (cluster: string, node: NodeId) => boolean = () => true,
-  plannedLeaderOf: (cluster: string) => NodeId | null = () => null,
-  reachedLimitOf: (node: NodeId) => NodeLiveness['reachedLimit'] = () => undefined,
-  podCauseOf: (node: NodeId) => NodeLiveness['pod'] = () => undefined,
-) => {
+export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
+  const { schedule, reports, stoppableIn, isReadProven, plannedLeaderOf, reachedLimitOf, podCauseOf } =
+    options;
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
   const followed = new WeakMap<Group, { readonly listed: readonly MemberSeen[]; readonly missing: string }>();

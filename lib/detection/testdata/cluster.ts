@@ -17,7 +17,7 @@ export const answered = (body: object | string): Result => ({
   body: Buffer.from(typeof body === 'string' ? body : JSON.stringify(body)),
 });
 export const checked = (result: ClientResult): Result => ({
-  ...answered(result),
+  result,
   outcome: result.outcome === 'ok' ? 'ok' : 'unreachable',
 });
 export const held = (reason: Hold['reason'], result: Result): Result => ({

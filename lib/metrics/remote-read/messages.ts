@@ -2,6 +2,7 @@ import { BinaryReader, BinaryWriter } from '@bufbuild/protobuf/wire';
 
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 import { decodeWriteRequest } from '#lib/metrics/remote-write/write-request.ts';
+import { crc32c } from '#lib/model/crc32c.ts';
 import { compareLabels } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Matcher } from '#lib/model/series/matcher.ts';
@@ -9,7 +10,6 @@ import type { SeriesPoints } from '#lib/model/series/sample.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { crc32c } from '../tsdb/crc32c.ts';
 import { chunksOf } from './chunks.ts';
 import type { Chunk } from './chunks.ts';
 import { CHUNKED_RESPONSE, READ_REQUEST } from './schemas.ts';

@@ -4,10 +4,10 @@ import { zstdDecompressSync } from 'node:zlib';
 
 import { z } from 'zod';
 
+import { crc32c } from '#lib/model/crc32c.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { crc32c } from '../tsdb/crc32c.ts';
 import type { StoredExemplar } from '../tsdb/exemplars.ts';
 import type { SeriesTest } from '../tsdb/matcher.ts';
 import type { RefSet } from '../tsdb/ref-set.ts';

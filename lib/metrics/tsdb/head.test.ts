@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 
 import { changes } from '#lib/metrics/service/testdata/scrape-target.ts';
+import { crc32c } from '#lib/model/crc32c.ts';
 import type { Sample } from '#lib/model/series/sample.ts';
 
-import { crc32c } from './crc32c.ts';
 import { createHead } from './head.ts';
 import { decodeChanges, encodeChanges } from './journal.ts';
 import { compileMatchers } from './matcher.ts';

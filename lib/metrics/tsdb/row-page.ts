@@ -1,9 +1,9 @@
 import { zstdDecompressSync } from 'node:zlib';
 
+import { crc32c } from '#lib/model/crc32c.ts';
 import { PointColumns, SampleColumns } from '#lib/model/series/points.ts';
 
 import { Reader } from './byte-stream.ts';
-import { crc32c } from './crc32c.ts';
 import { readHistograms } from './histogram-column.ts';
 import { readValues } from './value-column.ts';
 

@@ -42,7 +42,7 @@ export interface WriteCheck {
   readonly request: { readonly method: string; readonly path: string; readonly body: string | null } | null;
 }
 
-/** The body of every answer of these checks. */
+/** What one of these checks has shown. */
 export const ClientResultSchema = z.object({
   /**
    * - `failed`: the system took the connection, and then refused the request or didn't answer in time.

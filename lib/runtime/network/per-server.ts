@@ -1,5 +1,5 @@
 import type { Connector } from './connector.ts';
-import { RecentValues } from './recent-values.ts';
+import { recentValues } from './recent-values.ts';
 
 /**
  * Keeps one value for each server, which everything with the same connector shares.
@@ -8,10 +8,10 @@ import { RecentValues } from './recent-values.ts';
 export const perServer = <Place extends readonly (string | number)[], Value extends object>(
   create: (connector: Connector, ...place: Place) => Value,
 ): ((connector: Connector, ...place: Place) => Value) => {
-  const all = new WeakMap<Connector, RecentValues<Value>>();
+  const all = new WeakMap<Connector, ReturnType<typeof recentValues<Value>>>();
   return (connector, ...place) => {
-    const byPlace = all.get(connector) ?? new RecentValues<Value>();
+    const byPlace = all.get(connector) ?? recentValues<Value>();
     all.set(connector, byPlace);
-    return byPlace.get(place.join(' '), () => create(connector, ...place));
+    return byPlace.memo(place.join(' '), { context: () => create(connector, ...place) });
   };
 };

@@ -1,11 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { RecentValues } from './recent-values.ts';
+import { recentValues } from './recent-values.ts';
 
-test('a value stays while it is used, and is dropped two hours after that', () => {
-  const values = new RecentValues<number>();
-  values.get('gone', () => 0);
-  for (const hours of [0, 1.1, 2.2]) values.get('used', () => hours, performance.now() + hours * 3_600_000);
-  assert.deepEqual([...values], [['used', 0]]);
+test('a value stays while it is used, and those of servers that are gone don’t pile up', (t) => {
+  let hours = 1;
+  t.mock.method(performance, 'now', () => hours * 3_600_000);
+  const values = recentValues<object>();
+  const use = (key: string): object => values.memo(key, { context: () => ({}) });
+  const first = use('used');
+  for (; hours < 2000; hours += 1) {
+    use(`gone-${hours}`);
+    assert.equal(use('used'), first);
+  }
+  assert.ok(values.size < 300, `${values.size} are kept`);
 });

@@ -1,25 +1,22 @@
-import type { Ms } from '#lib/model/time.ts';
+import { LRUCache } from 'lru-cache';
 
-const GENERATION_MS: Ms = 3_600_000;
+const UNUSED_MS = 2 * 3_600_000;
+/** A timer for each value would be set anew with every request, so unused ones are dropped as new ones come. */
+const PURGE_EVERY = 256;
 
-/** Drops a value one or two hours after its last use, so that servers that are gone leave nothing behind. */
-export class RecentValues<Value> {
-  #young = new Map<string, Value>();
-  #old = new Map<string, Value>();
-  #agedAt = performance.now();
-
-  get(key: string, create: () => Value, now: Ms = performance.now()): Value {
-    if (now - this.#agedAt >= GENERATION_MS)
-      [this.#old, this.#young, this.#agedAt] = [this.#young, new Map(), now];
-    const known = this.#young.get(key);
-    if (known !== undefined) return known;
-    const value = this.#old.get(key) ?? create();
-    this.#old.delete(key);
-    this.#young.set(key, value);
-    return value;
-  }
-
-  [Symbol.iterator](): Iterator<[string, Value]> {
-    return [...this.#old, ...this.#young].values();
-  }
-}
+/** Values by server, which `memo` creates on first use. Servers that are gone leave nothing behind. */
+export const recentValues = <Value extends object>(): LRUCache<string, Value, () => Value> => {
+  const values = new LRUCache<string, Value, () => Value>({
+    // Unlike `max`, this allocates nothing in advance.
+    maxSize: 1_000_000,
+    sizeCalculation: () => 1,
+    ttl: UNUSED_MS,
+    ttlResolution: 0,
+    updateAgeOnGet: true,
+    memoMethod: (_key, _stale, { context: create }) => {
+      if (values.size % PURGE_EVERY === 0) values.purgeStale();
+      return create();
+    },
+  });
+  return values;
+};

@@ -1,3 +1,4 @@
+import { crc32c } from '#lib/model/crc32c.ts';
 import { statusOf } from './status.ts';
 
 /**
@@ -27,18 +28,6 @@ const PING_TYPE = 2;
 const DEFAULT_PRIORITY = 127;
 const COMPLETE = 1;
 
-const POLYNOMIAL = 0x82f63b78;
-
-/** CRC-32C, without the usual inversions. */
-const crc32c = (bytes: Uint8Array): number => {
-  let crc = 0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? POLYNOMIAL : 0);
-  }
-  return crc >>> 0;
-};
-
 /** The monitor sees our real address itself, but logs every connection that gives none. */
 const ownAddress = (): Buffer => {
   const bytes = Buffer.alloc(ADDRESS_BYTES);
@@ -64,7 +53,7 @@ const message = (): Buffer => {
   header.writeUInt16LE(DEFAULT_PRIORITY, 18);
   header.writeUInt16LE(1, 20); // version
   header.writeUInt8(CLIENT, 36);
-  header.writeUInt32LE(crc32c(header.subarray(0, HEADER_BYTES - 4)), HEADER_BYTES - 4);
+  header.writeUInt32LE(crc32c(header.subarray(0, HEADER_BYTES - 4), 0), HEADER_BYTES - 4);
   const footer = Buffer.alloc(FOOTER_BYTES);
   footer.writeUInt8(COMPLETE, FOOTER_BYTES - 1);
   return Buffer.concat([Buffer.of(MESSAGE), header, footer]);

@@ -14,6 +14,6 @@ export const WRITE: WriteCheck = { intervalMs: 5000, timeoutMs: 30_000, slowMs: 
 export const checkOnce = async (target: Pick<ClientTarget, 'system' | 'port'> & Partial<ClientTarget>, clock: Clock = systemClock, connector = createConnector()): Promise<ClientResult> => {
   const defaults = { host: '127.0.0.1', others: [], isTls: false, access: OPEN_ACCESS, write: null, fallback: null };
   const options = { clock, connector };
-  const { body } = await probeOnce({ kind: 'client', ...defaults, ...target }, (target.write ?? WRITE).timeoutMs, options);
-  return ClientResultSchema.parse(JSON.parse(Buffer.from(body ?? []).toString()));
+  const { result } = await probeOnce({ kind: 'client', ...defaults, ...target }, (target.write ?? WRITE).timeoutMs, options);
+  return ClientResultSchema.parse(result);
 };

@@ -7,6 +7,7 @@ import { choice, count, instant, parameter, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 import type { Route } from '#lib/http/route.ts';
+import { parseGoNanoseconds } from '#lib/model/units/go-duration.ts';
 
 import { SPAN_KINDS } from '../span.ts';
 import type { TraceQuery } from '../trace-search.ts';
@@ -34,19 +35,11 @@ const withGatewayErrors = (inner: Route): Route => ({
   },
 });
 
-const NS = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9, m: 6e10, h: 3.6e12 } as const;
-const isUnit = (unit: string): unit is keyof typeof NS => Object.hasOwn(NS, unit);
-
 /** A duration in Go's format, such as `1.5s` or `1m30s`, in nanoseconds. */
 const duration = (description: string) =>
   parameter(description, (value, reject) => {
-    const parts = [...value.matchAll(/(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h)/g)];
-    if (value === '' || parts.map(([part]) => part).join('') !== value)
-      return reject(`"${value}" is not a duration, such as 1.5s or 100ms`);
-    return parts.reduce(
-      (sum, [, number, unit = '']) => sum + Number(number) * (isUnit(unit) ? NS[unit] : 0),
-      0,
-    );
+    const ns = parseGoNanoseconds(value) ?? -1;
+    return ns < 0 ? reject(`"${value}" is not a duration, such as 1.5s or 100ms`) : ns;
   });
 
 const attributes = parameter('a JSON object with the values of attributes', (value, reject) => {

@@ -61,26 +61,3 @@ export const parseTime = (layout: string, text: string): TimeValue | null => {
   const unixMs = date.getTime() + (hour * 60 + minute - offsetMinutes) * 60_000 + Math.round(second * 1000);
   return { kind: 'time', unixMs, offsetMinutes };
 };
-
-const UNIT_MS: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  µs: 1e-3,
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-};
-const TERM = /(\d+(?:\.\d*)?|\.\d+)([nuµm]s|[smh])/gy;
-
-/** The milliseconds of a duration as Go writes it, such as `-1.5h30s`; null: it is none. */
-export const parseGoDuration = (text: string): number | null => {
-  const size = text.replace(/^[+-]/, '');
-  if (size === '0') return 0;
-  if (size === '' || size.replace(TERM, '') !== '') return null;
-  const ms = [...size.matchAll(TERM)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (UNIT_MS[unit] ?? 0),
-    0,
-  );
-  return text.startsWith('-') ? -ms : ms;
-};

@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
-import { CLIENT_CHECK, ClientResultSchema, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
+import { CLIENT_CHECK, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ClientResult, WriteCheck } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -47,16 +47,9 @@ const RESUMED_CHECKS: Readonly<Record<string, ClientResult['outcome']>> = {
 };
 
 /** Null: the check couldn't be run. */
-export const resultOf = ({ body, isRepeated, error }: ProbeAnswer): ClientResult | null => {
-  // Quorate itself has held the check back, as it does at a port of another protocol.
-  if (isRepeated === true && body === null && error !== null)
-    return { outcome: 'denied', did: 'connect', error };
-  try {
-    return ClientResultSchema.parse(JSON.parse(new TextDecoder().decode(body ?? undefined)));
-  } catch {
-    return null;
-  }
-};
+export const resultOf = ({ result, isRepeated, error }: ProbeAnswer): ClientResult | null =>
+  // Quorate itself may have held the check back, as it does at a port of another protocol.
+  result ?? (isRepeated === true && error !== null ? { outcome: 'denied', did: 'connect', error } : null);
 
 /** Whether a request has worked. A plain connection that stands in for a denied read hasn't. */
 export const hasSucceeded = ({ kind }: ProbeSpec['target'], answer: ProbeAnswer): boolean =>

@@ -17,9 +17,10 @@ const WITHOUT_MASTER: ListedState = {
 const isReplica = ({ role }: Fields): boolean => role === 'follower' || role === 'learner' || role === 'peer';
 
 /**
- * Every replica reports its master as a source, since it doesn't know the members. That only holds if all members are
- * replicas, and its master is none of them. The cluster is a standby then, and the first such replica leads it.
- * If that master has never answered, or sentinels wait for it, the cluster has none.
+ * Decides what a replica's master means for its cluster. The replica can't, because it doesn't know the other members.
+ * - Normally the master is a member, and the replica just follows it.
+ * - If all members are replicas and the master is none of them, the cluster is a standby of another one. This replica leads it.
+ * - But if that outside master has never answered, or sentinels still wait for it, the cluster has lost its master.
  */
 export const withOutsideMaster = (
   reading: Reading,

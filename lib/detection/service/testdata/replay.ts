@@ -26,7 +26,7 @@ export interface Moment {
   readonly series: readonly SeriesBatch[];
 }
 
-export interface Reply extends Pick<ProbeAnswer, 'outcome' | 'status' | 'accepted'> {
+export interface Reply extends Pick<ProbeAnswer, 'outcome' | 'status' | 'accepted' | 'result'> {
   readonly afterMs: Ms;
   readonly body: string | null;
   readonly error?: string;
@@ -75,7 +75,8 @@ const replyOf = (result: ClientResult | undefined): Reply => ({
   afterMs: result?.durationMs ?? 1,
   outcome: result?.outcome === 'ok' ? 'ok' : 'unreachable',
   status: null,
-  body: result === undefined ? null : JSON.stringify(result),
+  body: null,
+  result,
 });
 
 const hostOf = (target: ProbeTarget): string =>
@@ -103,7 +104,7 @@ export const startReplay = (
         const sentAt = clock.wall();
         const sentMono = now;
         let landed = false;
-        const land = ({ outcome, body, status, error, accepted }: Omit<Reply, 'afterMs'>): void => {
+        const land = ({ outcome, body, result, status, error, accepted }: Omit<Reply, 'afterMs'>): void => {
           if (landed) return;
           landed = true;
           done({
@@ -114,6 +115,7 @@ export const startReplay = (
             rttMs: outcome === 'timeout' ? null : now - sentMono,
             error: outcome === 'ok' ? null : (error ?? `${host}: ${outcome}`),
             body: body === null ? null : Buffer.from(body),
+            result,
             status,
             accepted,
           });

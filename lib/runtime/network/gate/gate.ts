@@ -1,7 +1,7 @@
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
-import { RecentValues } from '../recent-values.ts';
+import { recentValues } from '../recent-values.ts';
 import { RequestQueue } from './queue.ts';
 import { Refusals } from './refusals.ts';
 import type { Refusal } from './refusals.ts';
@@ -20,12 +20,14 @@ export interface Attempts extends Pick<Refusals, 'refused' | 'reset'> {
  * `host:port`, with the host as it is configured.
  */
 export class Gate {
-  readonly #queues = new RecentValues<RequestQueue>();
-  readonly #refusals = new RecentValues<Refusals>();
+  readonly #queues = recentValues<RequestQueue>();
+  readonly #refusals = recentValues<Refusals>();
 
   /** Look it up for each request, since one that isn't used is dropped. */
   queue(address: string, clock: Pick<Clock, 'mono'>, caller?: Caller): RequestQueue {
-    return this.#queues.get(`${address} ${caller?.cluster}`, () => new RequestQueue(clock.mono));
+    return this.#queues.memo(`${address} ${caller?.cluster}`, {
+      context: () => new RequestQueue(clock.mono),
+    });
   }
 
   /** @param access null: for refusals that don't depend on a login */
@@ -38,7 +40,7 @@ export class Gate {
       access.database,
     ];
     const key = `${address} ${JSON.stringify(login)}`;
-    const own = (): Refusals => this.#refusals.get(key, () => new Refusals());
+    const own = (): Refusals => this.#refusals.memo(key, { context: () => new Refusals() });
     return {
       standing: (request, at, caller) => {
         const held = own().ask(request, at);

@@ -5,9 +5,9 @@ const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   return crc >>> 0;
 });
 
-/** CRC-32C (Castagnoli), as in RFC 3720, appendix B.4. */
-export const crc32c = (bytes: Uint8Array): number => {
-  let crc = 0xffffffff;
+/** CRC-32C (Castagnoli), as in RFC 3720, appendix B.4. @param mask inverts the start and the result; Ceph uses 0 */
+export const crc32c = (bytes: Uint8Array, mask = 0xffffffff): number => {
+  let crc = mask;
   for (const byte of bytes) crc = (crc >>> 8) ^ (TABLE[(crc ^ byte) & 0xff] ?? 0);
-  return (crc ^ 0xffffffff) >>> 0;
+  return (crc ^ mask) >>> 0;
 };

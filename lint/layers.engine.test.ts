@@ -6,7 +6,7 @@ import path from 'node:path';
 import { after, test } from 'node:test';
 
 import config from '../oxlint.config.ts';
-import { LAYERS } from './layers.ts';
+import { LAYERS, PARTS } from './layers.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const folder = mkdtempSync(path.join(tmpdir(), 'layers-'));
@@ -71,6 +71,24 @@ for (const [place, { folder: own, isPure }] of LAYERS.filter(({ folder }) => fol
       const isReported = report.includes(name);
       assert.equal(isReported, !name.endsWith('fine.ts'), `${name}: ${report}`);
     }
+  });
+
+for (const [parent, parts] of Object.entries(PARTS))
+  test(`${parent}: every subfolder has a place, and may import only those before it`, () => {
+    const found = readdirSync(path.join(root, parent), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory() && entry.name !== 'testdata')
+      .map(({ name }) => name);
+    assert.deepEqual(parts.toSorted(), found.toSorted());
+    const [first, second] = parts;
+    const files = {
+      [`${parent}/${first}/aliased.ts`]: `import '#${parent}/${second}/x.ts';\n`,
+      [`${parent}/${first}/relative.ts`]: `import '../${second}/x.ts';\n`,
+      [`${parent}/${first}/engine.ts`]: "import '#lib/engine/boot.ts';\n",
+      [`${parent}/${second}/fine.ts`]: `import '#${parent}/${first}/x.ts';\n`,
+    };
+    const report = lint(files);
+    for (const name of Object.keys(files))
+      assert.equal(report.includes(name), !name.endsWith('fine.ts'), `${name}: ${report}`);
   });
 
 test('reports domain imports in components, engine imports in pages, import cycles and explicit any', () => {

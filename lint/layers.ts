@@ -34,6 +34,18 @@ export const LAYERS: readonly Layer[] = [
   ...effectful('settings', 'targets', 'engine', 'view', 'pages'),
 ];
 
+const names = (text: string): string[] => text.trim().split(/\s+/);
+
+/**
+ * The order of the subfolders of a folder: each may import only those before it, types included. The files beside them put the
+ * parts together or are shared by all, and have no place in the order.
+ */
+export const PARTS: Readonly<Record<string, readonly string[]>> = {
+  'lib/detection': names(
+    'suspicion conditions self nodes from-series series clusters hosts config service api',
+  ),
+};
+
 /** Where a feature has its routes, configuration keys, connections, loops and files. */
 const EFFECTS = ['api', 'config', 'network', 'scrape', 'service', 'storage'];
 
@@ -94,8 +106,30 @@ const forbid = (files: string, patterns: readonly Pattern[]): OxlintOverride => 
 const within = (layers: readonly Layer[]): string =>
   `^#lib/(${layers.map(({ folder }) => folder).join('|')})/`;
 
-const overridesOf = ({ folder, isPure }: Layer, place: number): OxlintOverride[] => {
+/** The overrides of a folder, then those of each of its parts, which also forbid the later parts. */
+const withParts = (
+  folder: string,
+  overridesIn: (scope: string, order: readonly Pattern[]) => OxlintOverride[],
+): OxlintOverride[] => [
+  ...overridesIn(folder, []),
+  ...(PARTS[folder] ?? []).slice(0, -1).flatMap((part, place) =>
+    overridesIn(`${folder}/${part}`, [
+      {
+        regex: `^(#${folder}|\\.\\.)/(${PARTS[folder]?.slice(place + 1).join('|')})/`,
+        message: `${folder}/${part} may import only the subfolders before it in lint/layers.ts`,
+      },
+    ]),
+  ),
+];
+
+const overridesOf = (
+  { folder, isPure }: Layer,
+  place: number,
+  scope: string,
+  order: readonly Pattern[],
+): OxlintOverride[] => {
   const direction: Pattern[] = [
+    ...order,
     { regex: '^\\.\\./\\.\\./', message: 'across folders write #lib/…' },
     {
       regex: within(LAYERS.slice(place + 1)),
@@ -112,12 +146,12 @@ const overridesOf = ({ folder, isPure }: Layer, place: number): OxlintOverride[]
     },
   ];
   const all = [
-    forbid(`lib/${folder}/**`, [...direction, ...SOCKETS]),
-    forbid(`lib/${folder}/**/network/**`, direction),
+    forbid(`${scope}/**`, [...direction, ...SOCKETS]),
+    forbid(scope.endsWith('/network') ? `${scope}/**` : `${scope}/**/network/**`, direction),
   ];
   if (!isPure) return all;
   const message = `this file is pure: effects belong in a folder named ${EFFECTS.join(', ')}`;
-  const { files, rules } = forbid(`lib/${folder}/**`, [
+  const { files, rules } = forbid(`${scope}/**`, [
     ...direction,
     { group: ['node:*', 'undici', ...(NODE_ALLOWED[folder] ?? []).map((name) => `!${name}`)], message },
     { regex: `${within(LAYERS.filter((layer) => !layer.isPure))}|^[#.].*/(${EFFECTS.join('|')})/`, message },
@@ -134,7 +168,9 @@ const UPWARD: Pattern = { regex: '^\\.\\./', message: 'across folders write #com
 
 /** The lint overrides for all layers, `components` and `app`. */
 export const layerOverrides = (): OxlintOverride[] => [
-  ...LAYERS.flatMap(overridesOf),
+  ...LAYERS.flatMap((layer, place) =>
+    withParts(`lib/${layer.folder}`, (scope, order) => overridesOf(layer, place, scope, order)),
+  ),
   forbid('lib/view/**', [
     only(BROWSER, 'browsers know schemas, messages and formats only'),
     { group: ['#components/**'], message: 'lib imports lib only' },

@@ -4,7 +4,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { observersOf } from './monitor-config.ts';
 import type { MonitorConfig } from './monitor-config.ts';
-import type { Decision } from './nodes/verdict.ts';
+import type { Decision } from './suspicion/verdict.ts';
 import type { NodePlan } from './plan.ts';
 
 /** A node as an observer sees it. */

@@ -3,7 +3,7 @@ import { inflateSync } from 'node:zlib';
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import type { NodesConfig } from '#lib/detection/config/config.ts';
 import { observersOf } from '#lib/detection/monitor-config.ts';
-import type { Decision } from '#lib/detection/nodes/verdict.ts';
+import type { Decision } from '#lib/detection/suspicion/verdict.ts';
 import { FRESH_MS, placeOf } from '#lib/detection/witnesses.ts';
 import { MAX_MEMBERS } from '#lib/diagnosis/diagnoser.ts';
 import { ClientResultSchema } from '#lib/model/targets/client-check.ts';

@@ -4,10 +4,10 @@ import { test } from 'node:test';
 import { loadConfig } from '#lib/settings/load.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 
-import { createDerivedMetrics } from '../series/derived-metrics.ts';
-import { createFailures } from '../self/failures.ts';
+import { createDerivedMetrics } from '../derived-metrics.ts';
+import { createFailures } from '../nodes/failures.ts';
 import { createClusterEvaluator } from './cluster-evaluator.ts';
-import { createIsolation } from '../self/isolation.ts';
+import { createIsolation } from '../nodes/isolation.ts';
 import { createOutput } from '../output.ts';
 import { createSelfMonitoring } from '../self/self-monitoring.ts';
 import { planOf } from '../plan.ts';

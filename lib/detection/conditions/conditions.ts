@@ -2,7 +2,7 @@ import { CONDITION_FLAGS } from '#lib/model/clusters/node-condition.ts';
 import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Decision } from '../nodes/verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 import type { NodePlan } from '../plan.ts';
 import { ErrorRate } from './error-rate.ts';
 import { Slowness } from './slowness.ts';

@@ -6,7 +6,7 @@ import type { Output } from '../output.ts';
 import type { Versions } from '../versions.ts';
 import type { NodeRegistry } from './node-registry.ts';
 import { decisionDetail } from './node-transition.ts';
-import type { Decision } from './verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 
 /** Sets or clears the flag. Returns the same decision if it is right already. */
 export const withMaintenance = (decision: Decision, isSet: boolean): Decision => {

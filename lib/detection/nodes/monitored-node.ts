@@ -11,9 +11,15 @@ import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
 import type { JudgedNode } from '../live.ts';
 import type { NodeRuntime } from './node-runtime.ts';
 import { RemoteClock } from './remote-clock.ts';
-import type { Written } from '../series/series.ts';
-import type { Decision } from './verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 import { Vitals } from '../self/vitals.ts';
+
+/** The series last written for a node, for a cluster or for the monitor. Most write the same ones again. */
+export interface Written {
+  labelSets: readonly Labels[];
+  /** The timestamp of their samples. */
+  at: number;
+}
 
 /** Responses in the backlog are too fast to be compared with those of peers. */
 const NO_PEERS = (): null => null;

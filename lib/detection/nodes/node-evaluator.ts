@@ -8,10 +8,10 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { MIN_SLOWER_MS } from '../conditions/slowness.ts';
-import type { DerivedMetrics } from '../series/derived-metrics.ts';
+import type { DerivedMetrics } from '../derived-metrics.ts';
 import type { DueNodes } from './due-nodes.ts';
-import type { Failures } from '../self/failures.ts';
-import type { Isolation } from '../self/isolation.ts';
+import type { Failures } from './failures.ts';
+import type { Isolation } from './isolation.ts';
 import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
 import type { Input } from '../machine.ts';
 import { withMaintenance } from './maintenance.ts';
@@ -25,11 +25,11 @@ import { takeFailure, takeResponse } from './probe-results.ts';
 import { CONFIRM_MS, isRare, recheckAfterMs } from './repeats.ts';
 import type { ArrivedHeartbeat } from './pushes.ts';
 import type { NodeRegistry } from './node-registry.ts';
-import { isUnreadable, mayPushElsewhere } from '../clusters/unreadable.ts';
+import { isUnreadable, mayPushElsewhere } from './unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
 import { createTurns } from './turns.ts';
-import type { Decision } from './verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 import { elapsedSilenceMs, heardBeforeSilence } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 

@@ -10,7 +10,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Instant } from '#lib/model/time.ts';
 
 import { probeKey } from '../plan-endpoints.ts';
-import type { DerivedMetrics } from '../series/derived-metrics.ts';
+import type { DerivedMetrics } from '../derived-metrics.ts';
 import type { DetectionConfig } from '../monitor-config.ts';
 import { Deferral } from './deferral.ts';
 import { DueNodes } from './due-nodes.ts';

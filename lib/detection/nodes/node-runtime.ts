@@ -26,8 +26,8 @@ import { isRare, WATCHED_MS } from './repeats.ts';
 import { silenceLimit, unansweredLimitMs } from './silence-limit.ts';
 import type { Confirmation, SilenceLimit } from './silence-limit.ts';
 import type { Trace } from './trace.ts';
-import { createVerdict } from './verdict.ts';
-import type { Decision, Verdict } from './verdict.ts';
+import { createVerdict } from '../suspicion/verdict.ts';
+import type { Decision, Verdict } from '../suspicion/verdict.ts';
 
 const SPARK = 60;
 const CRASHED_PHI = 99;

@@ -6,7 +6,7 @@ import type { NodeFlag, NodeState } from '#lib/model/clusters/node.ts';
 
 import { nodeTransition } from './node-transition.ts';
 import { PLAN } from '../testdata/node.ts';
-import type { Decision } from './verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 
 const as = (
   state: NodeState,

@@ -7,7 +7,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { NodePlan } from '../plan.ts';
-import type { Decision } from './verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 
 /** Measurements at the time of a state transition. */
 export interface Moment {

@@ -5,7 +5,7 @@ import { WAITED_PER_STALL_MS } from '../self/self-monitoring.ts';
 import type { SelfMonitoring } from '../self/self-monitoring.ts';
 import { isAlive } from '../witnesses.ts';
 import type { MonitoredNode } from './monitored-node.ts';
-import type { Decision } from './verdict.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 
 /** Enough for a healthy node to be heard after two stalls in a row. */
 const PATIENCE_MS: Ms = 3000;

@@ -2,7 +2,7 @@ import { isPortCheck } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { isUnprovenSeed } from '../clusters/unreadable.ts';
+import { isUnprovenSeed } from './unreadable.ts';
 import { provesHostOf } from '../plan.ts';
 import { isWrongAnswer } from './failed-checks.ts';
 import type { MonitoredNode } from './monitored-node.ts';

@@ -4,7 +4,7 @@ import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { createMonitorHealth } from './monitor-health.ts';
-import type { MonitoredNode } from '../nodes/monitored-node.ts';
+import type { Decision } from '../suspicion/verdict.ts';
 import type { Output } from '../output.ts';
 import type { NodePlan } from '../plan.ts';
 import { createStallLog } from './stall-log.ts';
@@ -45,6 +45,11 @@ export interface Settling {
   /** When the last one began and ended. */
   readonly stalledAt: Ms;
   readonly resumedAt: Ms;
+}
+
+interface LateNode {
+  readonly runtime: { readonly plan: NodePlan; silenceMs(at: Ms): Ms | null };
+  readonly decision: Decision;
 }
 
 /** Detects problems of the monitor itself: stalled threads, suspension, clock jumps, many nodes silent at once. */
@@ -197,7 +202,7 @@ export const createSelfMonitoring = (output: Output) => {
       way.heardAt = Math.max(way.heardAt, at);
     },
     /** Detects many nodes in several zones falling silent together, which is more likely a problem of our own network. */
-    compare: (at: Ms, late: Iterable<MonitoredNode>, count: number): void => {
+    compare: (at: Ms, late: Iterable<LateNode>, count: number): void => {
       const zones = new Set<string>();
       let silent = 0;
       for (const { runtime, decision } of late) {

@@ -4,7 +4,7 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { MonitoredNode } from '../nodes/monitored-node.ts';
 import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
-import { createDelays } from '../self/delays.ts';
+import { createDelays } from './delays.ts';
 import type { MonitorReadout } from './series.ts';
 
 const SERIES_MS = 15_000;

@@ -27,13 +27,6 @@ export interface SeriesOut {
   (name: string, labels: Labels, value: number): void;
 }
 
-/** The series last written for a node, for a cluster or for the monitor. Most write the same ones again. */
-export interface Written {
-  labelSets: readonly Labels[];
-  /** The timestamp of their samples. */
-  at: number;
-}
-
 export interface NodeReadout {
   readonly node: JudgedNode;
   /** The largest suspicion level since the last write; null: never heard from. */

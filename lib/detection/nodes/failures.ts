@@ -4,7 +4,7 @@ import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Failure } from '../machine.ts';
 import type { Output } from '../output.ts';
-import type { NodeRegistry } from '../nodes/node-registry.ts';
+import type { NodeRegistry } from './node-registry.ts';
 
 const REPORT_EVERY_MS: Ms = 3_600_000;
 

@@ -1,7 +1,7 @@
 import type { Ms } from '#lib/model/time.ts';
 
-import type { MonitoredNode } from '../nodes/monitored-node.ts';
-import type { NodeRegistry } from '../nodes/node-registry.ts';
+import type { MonitoredNode } from './monitored-node.ts';
+import type { NodeRegistry } from './node-registry.ts';
 
 /** Whether a node is a seed of a cluster that has never answered, so that it may be no member at all. */
 export const isUnprovenSeed = ({ groups }: MonitoredNode, nodes: NodeRegistry['nodes']): boolean =>

@@ -6,9 +6,9 @@ import fc from 'fast-check';
 import type { Ms } from '#lib/model/time.ts';
 
 import { createIsolation } from './isolation.ts';
-import { MonitoredNode } from '../nodes/monitored-node.ts';
+import { MonitoredNode } from './monitored-node.ts';
 import { createOutput } from '../output.ts';
-import { createSelfMonitoring } from './self-monitoring.ts';
+import { createSelfMonitoring } from '../self/self-monitoring.ts';
 import { startNode } from '../testdata/node.ts';
 
 const STEP_MS = 100;

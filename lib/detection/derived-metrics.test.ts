@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import { message } from '#lib/messages/message.ts';
 
 import { createDerivedMetrics } from './derived-metrics.ts';
-import { createOutput } from '../output.ts';
-import { startNode } from '../testdata/node.ts';
-import { MonitoredNode } from '../nodes/monitored-node.ts';
+import { createOutput } from './output.ts';
+import { startNode } from './testdata/node.ts';
+import { MonitoredNode } from './nodes/monitored-node.ts';
 
 test('marks a node series as stale once when it has no value, and resumes it later', () => {
   const output = createOutput('m', 'b');

@@ -2,12 +2,12 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import { createCanaryCheck } from './canary-check.ts';
+import { createCanaryCheck } from '../self/canary-check.ts';
 import type { Output } from '../output.ts';
-import type { SelfMonitoring } from './self-monitoring.ts';
+import type { SelfMonitoring } from '../self/self-monitoring.ts';
 import type { Plan } from '../plan.ts';
-import type { NodeRegistry } from '../nodes/node-registry.ts';
-import type { MonitoredNode } from '../nodes/monitored-node.ts';
+import type { NodeRegistry } from './node-registry.ts';
+import type { MonitoredNode } from './monitored-node.ts';
 
 /**
  * Detects that this monitor has lost its own network, in which case silence proves nothing about any node. It

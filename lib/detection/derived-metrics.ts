@@ -4,7 +4,7 @@ import { labelsKey } from '#lib/model/series/labels.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Output } from '../output.ts';
+import type { Output } from './output.ts';
 import {
   clusterSeries,
   consumerSeries,
@@ -14,11 +14,11 @@ import {
   nodeLabelSets,
   nodeSeries,
   verdictSeries,
-} from './series.ts';
-import type { MonitorReadout, Written } from './series.ts';
-import type { createSkews } from './skews.ts';
-import { judgedNodeOf } from '../nodes/monitored-node.ts';
-import type { MonitoredNode } from '../nodes/monitored-node.ts';
+} from './series/series.ts';
+import type { MonitorReadout } from './series/series.ts';
+import type { createSkews } from './series/skews.ts';
+import { judgedNodeOf } from './nodes/monitored-node.ts';
+import type { MonitoredNode, Written } from './nodes/monitored-node.ts';
 
 type Write = (out: (name: string, labels: Labels, value: number) => void) => void;
 

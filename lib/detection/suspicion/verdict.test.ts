@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import { createCrashEvidence } from './crash-evidence.ts';
+import { createCrashEvidence } from '../nodes/crash-evidence.ts';
 import { createMonitorHealth } from '../self/monitor-health.ts';
 import { createVerdict } from './verdict.ts';
 import type { Observed } from './verdict.ts';

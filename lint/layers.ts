@@ -41,6 +41,12 @@ const names = (text: string): string[] => text.trim().split(/\s+/);
  * parts together or are shared by all, and have no place in the order.
  */
 export const PARTS: Readonly<Record<string, readonly string[]>> = {
+  components: names(`
+    marks promql shell accounts charts faults help kubernetes summary actions consensus incidents
+    sensitivity titles alerts explore status-pages dashboards logs objectives profile respond risks
+    sites suspicion fleet services overview traces settings checks rules start maintenance fleet-grid
+    hosts node topology cluster embed frame pages
+  `),
   'lib/detection': names(
     'suspicion conditions self nodes from-series series clusters hosts config service api',
   ),
@@ -182,9 +188,12 @@ export const layerOverrides = (): OxlintOverride[] => [
       allowTypeImports: true,
     },
   ]),
-  forbid('components/**', [
-    UPWARD,
-    only([...BROWSER, ...DRAWN], 'components know schemas, messages and formats only'),
+  ...withParts('components', (scope, order) => [
+    forbid(`${scope}/**`, [
+      ...order,
+      UPWARD,
+      only([...BROWSER, ...DRAWN], 'components know schemas, messages and formats only'),
+    ]),
   ]),
   forbid('app/**', [UPWARD, only([...BROWSER, 'pages/**'], 'app is thin: it asks lib/pages')]),
 ];

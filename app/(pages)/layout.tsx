@@ -4,7 +4,7 @@ import '#app/globals.css';
 import type { Metadata, Viewport } from 'next';
 
 import { ReaderProvider } from '#components/accounts/reader.tsx';
-import { Shell } from '#components/shell/shell.tsx';
+import { Shell } from '#components/frame/shell.tsx';
 import { localeOf } from '#lib/messages/lang.ts';
 import { readFirst, readPreferences, readReader, SERVER_ZONE } from '#lib/pages/page.ts';
 

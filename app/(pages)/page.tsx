@@ -1,6 +1,6 @@
 import { FirstCritical } from '#components/alerts/first-critical.tsx';
 import { FirstIncidents } from '#components/incidents/first-incidents.tsx';
-import { Overview } from '#components/overview/overview.tsx';
+import { Overview } from '#components/pages/overview.tsx';
 import { FirstStart } from '#components/start/lazy-first-start.ts';
 import { systemNames } from '#lib/pages/forms.ts';
 import {

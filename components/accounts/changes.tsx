@@ -3,7 +3,7 @@
 import { useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
-import { YamlDiff } from '#components/rules/yaml-diff.tsx';
+import { YamlDiff } from '#components/marks/yaml-diff.tsx';
 import { Loading } from '#components/shell/failure.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';

@@ -7,7 +7,7 @@ import { Legend, LegendItem } from '#components/charts/legend.tsx';
 import type { Log } from '#components/charts/use-event-log.ts';
 import { useEventLog } from '#components/charts/use-event-log.ts';
 import { useWidth } from '#components/charts/use-width.ts';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';

@@ -7,7 +7,7 @@ import { OwnerName } from '#components/incidents/news.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { Segments } from '#components/marks/segments.tsx';
 import { Name } from '#components/marks/short-name.tsx';
-import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
+import { ReceiverNotice } from './receiver-notice.tsx';
 import { Failure, Loading } from '#components/shell/failure.tsx';
 import { incidentHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';

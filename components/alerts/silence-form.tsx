@@ -7,7 +7,7 @@ import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { LocalTimeInput } from '#components/marks/local-time-input.tsx';
 import { Segments } from '#components/marks/segments.tsx';
-import { labelText } from '#components/rules/label-text.ts';
+import { labelText } from '#components/marks/label-text.ts';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useDebounced } from '#components/shell/use-debounced.ts';

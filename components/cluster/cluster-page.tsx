@@ -2,12 +2,12 @@
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { useRoleHistory } from '#components/consensus/use-role-history.ts';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
 import { ClusterActions } from '#components/maintenance/actions.tsx';
-import { PageTabs } from '#components/marks/page-tabs.tsx';
+import { PageTabs } from '#components/shell/page-tabs.tsx';
 import { HeadButtons } from '#components/node/head-buttons.tsx';
-import { KeyCharts } from '#components/node/key-charts.tsx';
+import { KeyCharts } from '#components/profile/key-charts.tsx';
 import { OpenRisks } from '#components/risks/open-risks.tsx';
 import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
 import { Loading } from '#components/shell/failure.tsx';
@@ -24,7 +24,7 @@ import type { ClusterDto } from '#lib/status/schema.ts';
 import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
 
 import { HistoryTab, NetworkTab, ReplicationTab } from './detail-tabs.tsx';
-import { MissingMembers } from './missing-members.tsx';
+import { MissingMembers } from '#components/maintenance/missing-members.tsx';
 import { StatusTab } from './status-tab.tsx';
 
 const TABS = ['status', 'replication', 'network', 'charts', 'history', 'settings'] as const;

@@ -7,7 +7,7 @@ import { Roles } from '#components/consensus/roles.tsx';
 import { Statements } from '#components/consensus/statements.tsx';
 import type { RoleHistory } from '#components/consensus/use-role-history.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { Availability } from '#components/node/availability.tsx';
+import { Availability } from '#components/profile/availability.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRange } from '#components/shell/time-range.ts';

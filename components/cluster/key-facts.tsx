@@ -5,7 +5,7 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { QuorumPips } from '#components/marks/pips.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { Tolerance } from '#components/marks/tolerance.tsx';
-import { Uptime } from '#components/node/availability.tsx';
+import { Uptime } from '#components/profile/availability.tsx';
 import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';

@@ -10,7 +10,7 @@ import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { Pending } from '#components/shell/opening.tsx';
 import { useOptions } from '#components/shell/use-options.ts';
 import { NodeCard } from '#components/topology/node-card.tsx';
-import { PlaceChoice } from '#components/topology/place-choice.tsx';
+import { PlaceChoice } from '#components/marks/place-choice.tsx';
 import { TopologyMap } from '#components/topology/topology-map.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { isFleet } from '#lib/model/clusters/size.ts';

@@ -1,3 +1,4 @@
+// oxlint-disable-next-line no-restricted-imports -- a dashboard shows panels, and one of the panels is a dashboard
 import { EmbedPanel } from '#components/embed/embed-panel.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useLang, useTimeZone } from '#components/translations.tsx';

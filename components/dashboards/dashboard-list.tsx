@@ -16,7 +16,7 @@ import { visible } from '#lib/messages/visible.ts';
 import { request } from '#lib/view/client/http.ts';
 
 import { ImportForm } from './import-form.tsx';
-import { useDashboards } from './use-dashboards.ts';
+import { useDashboards } from '#components/actions/use-dashboards.ts';
 
 const dashboardHref = (id: string): string => `/dashboards/${encodeURIComponent(id)}`;
 

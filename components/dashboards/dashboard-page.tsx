@@ -8,7 +8,7 @@ import { ForEditors } from '#components/accounts/rights.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
 import { useLatest } from '#components/charts/use-latest.ts';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { EVENTS } from '#components/explore/explore.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';

@@ -15,7 +15,7 @@ import { address } from '#lib/view/api.ts';
 import type { Changes } from '#lib/view/api.ts';
 import { getJson, request } from '#lib/view/client/http.ts';
 
-import { useDashboards } from './use-dashboards.ts';
+import { useDashboards } from '#components/actions/use-dashboards.ts';
 
 type Imported = Changes['post /api/dashboards/grafana']['answer'];
 type Listed = Pick<Imported, 'id' | 'changedAt'>;

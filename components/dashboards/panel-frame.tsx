@@ -2,8 +2,8 @@ import { Ellipsis, GripVertical } from 'lucide-react';
 import { Popover } from 'radix-ui';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { CreateAlert } from '#components/rules/create-alert.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
+import { CreateAlert } from '#components/actions/create-alert.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';

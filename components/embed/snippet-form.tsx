@@ -1,6 +1,6 @@
 import { useState } from 'react';
 
-import { useDashboards } from '#components/dashboards/use-dashboards.ts';
+import { useDashboards } from '#components/actions/use-dashboards.ts';
 import { Choice } from '#components/marks/choice.tsx';
 import { Folded } from '#components/marks/folded.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -13,9 +13,9 @@ import { BASE_PATH } from '#lib/model/base-path.ts';
 import type { EmbedChoice } from '#lib/view/format/embed-snippet.ts';
 import { formatRange } from '#lib/view/time-range.ts';
 
-import { AllowedSites, useSites } from './allowed-sites.tsx';
+import { AllowedSites, useSites } from '#components/actions/allowed-sites.tsx';
 import { Preview } from './snippet-preview.tsx';
-import type { EmbedSubject } from './subject.ts';
+import type { EmbedSubject } from '#components/actions/subject.ts';
 import { SnippetHtml } from './snippet-html.tsx';
 import type { Change, Form } from './snippet-look.tsx';
 import { LookFields, MAX_RANGE_MS } from './snippet-look.tsx';

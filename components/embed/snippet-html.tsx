@@ -14,7 +14,7 @@ import { getJson, request } from '#lib/view/client/http.ts';
 import { embedSnippet, SNIPPET_FORMATS } from '#lib/view/format/embed-snippet.ts';
 import type { EmbedChoice, SnippetFormat } from '#lib/view/format/embed-snippet.ts';
 
-import { useMayEmbed } from './use-may-embed.ts';
+import { useMayEmbed } from '#components/actions/use-may-embed.ts';
 
 const opens = ({ embeds }: SnippetsDto, id: string | undefined): boolean =>
   embeds.some((snippet) => snippet.id === id && !snippet.isExpired);

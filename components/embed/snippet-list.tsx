@@ -1,6 +1,6 @@
 import { useState } from 'react';
 
-import { useDashboards } from '#components/dashboards/use-dashboards.ts';
+import { useDashboards } from '#components/actions/use-dashboards.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
@@ -14,7 +14,7 @@ import { request } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 
 import { SnippetVariables } from './snippet-variables.tsx';
-import { useMayEmbed } from './use-may-embed.ts';
+import { useMayEmbed } from '#components/actions/use-may-embed.ts';
 
 type Snippet = SnippetsDto['embeds'][number];
 

@@ -3,7 +3,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 
 import { SnippetForm } from './snippet-form.tsx';
-import type { EmbedSubject } from './subject.ts';
+import type { EmbedSubject } from '#components/actions/subject.ts';
 
 /** The dialog that **Embed** opens. */
 const SnippetSheet = ({ subject, onClose }: { subject: EmbedSubject; onClose: () => void }) => {

@@ -1,5 +1,5 @@
 import { linesOf } from '#components/charts/lines-of.ts';
-import { labelText } from '#components/rules/label-text.ts';
+import { labelText } from '#components/marks/label-text.ts';
 import { visible } from '#lib/messages/visible.ts';
 import { valuesOn } from '#lib/model/time-grid.ts';
 import type { TimeGrid } from '#lib/model/time-grid.ts';

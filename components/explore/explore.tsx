@@ -6,11 +6,11 @@ import { useState } from 'react';
 
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { useEventLog } from '#components/charts/use-event-log.ts';
-import { AddPanelButton } from '#components/dashboards/add-panel.tsx';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { AddPanelButton } from '#components/actions/add-panel.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Segments } from '#components/marks/segments.tsx';
-import { CreateAlert } from '#components/rules/create-alert.tsx';
+import { CreateAlert } from '#components/actions/create-alert.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';

@@ -1,5 +1,5 @@
 import { Table } from '#components/marks/table.tsx';
-import { labelText } from '#components/rules/label-text.ts';
+import { labelText } from '#components/marks/label-text.ts';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';

@@ -7,7 +7,7 @@ import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
-import { PlaceChoice } from '#components/topology/place-choice.tsx';
+import { PlaceChoice } from '#components/marks/place-choice.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { columnKinds, columnsOf, tellingKind, withDependents } from '#lib/model/clusters/fleet-grid.ts';
 import type { Column, ColumnKind } from '#lib/model/clusters/fleet-grid.ts';

@@ -1,7 +1,7 @@
 'use client';
 
 import { useRights } from '#components/accounts/rights.tsx';
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
+import { SubjectLead } from '#components/summary/subject-lead.tsx';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { StopAnswer } from '#components/maintenance/answer.tsx';
 import { MaintenanceButton } from '#components/maintenance/begin.tsx';

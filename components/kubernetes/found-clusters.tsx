@@ -1,6 +1,6 @@
 'use client';
 
-import { ManualLinks } from '#components/help/manual-links.tsx';
+import { ManualLinks } from '#components/shell/manual-links.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';

@@ -1,4 +1,4 @@
-import { ManualLinks } from '#components/help/manual-links.tsx';
+import { ManualLinks } from '#components/shell/manual-links.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
 import type { GlyphName } from '#components/marks/glyphs.tsx';
 import { Table } from '#components/marks/table.tsx';

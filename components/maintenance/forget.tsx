@@ -1,7 +1,7 @@
 import { useRouter } from 'next/navigation';
 
 import { useRights } from '#components/accounts/rights.tsx';
-import { MissingMembers } from '#components/cluster/missing-members.tsx';
+import { MissingMembers } from './missing-members.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Failure, showFailure, useSubmit } from '#components/shell/failure.tsx';
 import { useHref } from '#components/shell/link.tsx';

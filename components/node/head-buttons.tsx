@@ -5,7 +5,7 @@ import { Pending } from '#components/shell/opening.tsx';
 import { useTranslations } from '#components/translations.tsx';
 
 import { OwnAlerts } from './own-alerts.tsx';
-import type { Subject } from './use-profile.ts';
+import type { Subject } from '#components/profile/use-profile.ts';
 
 /** Beside the headline of a node or a cluster: its open incident, its alerts, and the children. */
 export const HeadButtons = ({

@@ -3,7 +3,7 @@
 import { useRef, useState } from 'react';
 
 import { useChecksByNode } from '#components/checks/use-checks.ts';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Flags, StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';

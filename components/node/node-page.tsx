@@ -1,14 +1,14 @@
 'use client';
 
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
+import { SubjectLead } from '#components/summary/subject-lead.tsx';
 import { CursorProvider } from '#components/charts/cursor.tsx';
 import { StateLanes } from '#components/charts/lanes/state-lanes.tsx';
 import { useChecksByNode } from '#components/checks/use-checks.ts';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
 import { NodeSignals } from '#components/logs/node-signals.tsx';
 import { NodeActions } from '#components/maintenance/actions.tsx';
-import { PageTabs } from '#components/marks/page-tabs.tsx';
+import { PageTabs } from '#components/shell/page-tabs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { EventList } from '#components/overview/event-list.tsx';
 import { ClusterSensitivity } from '#components/sensitivity/cluster-sensitivity.tsx';
@@ -32,9 +32,9 @@ import { address } from '#lib/view/api.ts';
 import { Conditions } from './conditions.tsx';
 import { Detection } from './detection.tsx';
 import { HeadButtons } from './head-buttons.tsx';
-import { KeyCharts } from './key-charts.tsx';
+import { KeyCharts } from '#components/profile/key-charts.tsx';
 import { StatusTab } from './status-tab.tsx';
-import type { Subject } from './use-profile.ts';
+import type { Subject } from '#components/profile/use-profile.ts';
 
 const TABS = ['status', 'charts', 'logs', 'history', 'detector'] as const;
 /** The error of a check can be of any length. */

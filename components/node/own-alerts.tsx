@@ -10,8 +10,8 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import { getJson } from '#lib/view/client/http.ts';
 
-import { useProfile } from './use-profile.ts';
-import type { Subject } from './use-profile.ts';
+import { useProfile } from '#components/profile/use-profile.ts';
+import type { Subject } from '#components/profile/use-profile.ts';
 
 const REFRESH_MS = 5000;
 const LISTED = 20;

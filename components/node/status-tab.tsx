@@ -19,7 +19,7 @@ import { shownState } from '#lib/model/clusters/shown.ts';
 import type { NodeDto } from '#lib/status/schema.ts';
 import { isDated } from '#lib/status/summaries/node.ts';
 
-import { Availability } from './availability.tsx';
+import { Availability } from '#components/profile/availability.tsx';
 import { HeardBy } from './heard-by.tsx';
 import { HeldRequests } from './held-requests.tsx';
 

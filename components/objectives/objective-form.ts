@@ -1,4 +1,4 @@
-import { fromLines, toLines } from '#components/rules/label-text.ts';
+import { fromLines, toLines } from '#components/marks/label-text.ts';
 import type { IndicatorDto, ObjectiveDraftDto } from '#lib/alerting/objectives/api/schema.ts';
 import type { MessageCode } from '#lib/messages/message.ts';
 import { isRunbookUrl } from '#lib/model/alerts/rule-annotations.ts';

@@ -1,13 +1,13 @@
 import { useState } from 'react';
 
-import { useCritical } from '#components/alerts/use-critical.ts';
+import { useCritical } from '#components/summary/use-critical.ts';
 import { useValues } from '#components/explore/use-answers.ts';
 import { Button } from '#components/marks/button.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Name } from '#components/marks/short-name.tsx';
 import { StatusMark } from '#components/marks/state.tsx';
-import { Expiry } from '#components/node/availability.tsx';
+import { Expiry } from '#components/profile/availability.tsx';
 import { checkHref, nodeHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';

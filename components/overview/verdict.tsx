@@ -1,5 +1,5 @@
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
-import { useCritical } from '#components/alerts/use-critical.ts';
+import { SubjectLead } from '#components/summary/subject-lead.tsx';
+import { useCritical } from '#components/summary/use-critical.ts';
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { useOpenIncidents } from '#components/incidents/use-incidents.ts';

@@ -2,7 +2,7 @@
 
 import { useRef } from 'react';
 
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Failure, Loading } from '#components/shell/failure.tsx';

@@ -5,7 +5,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { alertMark, bandOf } from '#lib/model/state-shapes.ts';
 
-import { labelText } from './label-text.ts';
+import { labelText } from '#components/marks/label-text.ts';
 import { useSeriesNames } from './use-series-names.ts';
 
 type Band = PreviewDto['bands'][number];

@@ -9,7 +9,7 @@ import { parseSpan } from '#lib/model/units/parse-quantity.ts';
 
 import { builderAnnotations, builderErrors, builderFormOf } from './builder/builder-form.ts';
 import type { BuilderForm } from './builder/builder-form.ts';
-import { fromLines, toLines } from './label-text.ts';
+import { fromLines, toLines } from '#components/marks/label-text.ts';
 import { hasWrongDuration, overrideFormOf } from './overrides/override-form.ts';
 import type { OverrideForm } from './overrides/override-form.ts';
 

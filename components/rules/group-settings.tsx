@@ -16,7 +16,7 @@ import { request } from '#lib/view/client/http.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
 
 import { GroupHistory } from './group-history.tsx';
-import { fromLines, labelText, toLines } from './label-text.ts';
+import { fromLines, labelText, toLines } from '#components/marks/label-text.ts';
 import type { Group } from './use-group.ts';
 
 /** Summarizes the settings of a group in one line. */

@@ -2,7 +2,7 @@ import { useTranslations } from '#components/translations.tsx';
 import type { RuleImportPreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { RESOLVE_WHEN } from '#lib/model/alerts/rule-annotations.ts';
 
-import { groupTitle } from './label-text.ts';
+import { groupTitle } from '#components/marks/label-text.ts';
 
 type Notes = RuleImportPreviewDto['skipped'][number]['notes'];
 

@@ -7,7 +7,7 @@ import { useLang, useText, useTranslations } from '#components/translations.tsx'
 import type { PreviewDto } from '#lib/alerting/rules/api/schema.ts';
 import { quantityText } from '#lib/messages/unit-text.ts';
 
-import { labelText } from './label-text.ts';
+import { labelText } from '#components/marks/label-text.ts';
 import { useSeriesNames } from './use-series-names.ts';
 
 const GLYPHS = {

@@ -4,7 +4,7 @@ import type { MessageCode } from '#lib/messages/message.ts';
 import type { RuleDto } from '#lib/alerting/rules/api/schema.ts';
 
 import type { RuleForm } from './draft.ts';
-import { groupTitle } from './label-text.ts';
+import { groupTitle } from '#components/marks/label-text.ts';
 
 /** The name, kind, source and status of a rule. */
 export const RuleHead = ({

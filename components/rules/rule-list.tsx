@@ -23,7 +23,7 @@ import { wholeSeconds } from '#lib/view/format/time.ts';
 import { BulkBar } from './bulk-bar.tsx';
 import { GroupDialog, useGroupText } from './group-settings.tsx';
 import { ImportDialog } from './import-dialog.tsx';
-import { groupTitle } from './label-text.ts';
+import { groupTitle } from '#components/marks/label-text.ts';
 import { RuleRow, Select, stateOf } from './rule-row.tsx';
 import type { Listed } from './rule-row.tsx';
 import { BULK_ACTIONS, useBulk } from './use-bulk.ts';

@@ -1,6 +1,6 @@
 import dynamic from 'next/dynamic';
 
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { Failure } from '#components/shell/failure.tsx';
 import { useText, useTranslations } from '#components/translations.tsx';
 import type { PreviewDto, RuleDraftDto } from '#lib/alerting/rules/api/schema.ts';

@@ -11,7 +11,7 @@ import { draftOf, formOf } from './draft.ts';
 import { TestsPassed } from './rule-tests.tsx';
 import { useYaml } from './rule-yaml.tsx';
 import { useSentence } from './use-sentence.ts';
-import { VersionDiff } from './yaml-diff.tsx';
+import { VersionDiff } from '#components/marks/yaml-diff.tsx';
 
 /** What the sentence of a rule doesn't say. */
 const unsaid = (rule: RuleDraftDto): string => {

@@ -7,7 +7,7 @@ import { alertNameFor } from '#lib/view/query/parts.ts';
 
 import { EMPTY_FORM } from './draft.ts';
 import type { RuleForm } from './draft.ts';
-import { fromLines } from './label-text.ts';
+import { fromLines } from '#components/marks/label-text.ts';
 import { STORE_GROUP } from './use-group.ts';
 
 /** The label `cluster` lets routes and the editors of that cluster know the rule as theirs. */

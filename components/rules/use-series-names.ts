@@ -4,7 +4,7 @@ import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
 import { subjectOf } from '#lib/model/alerts/subject.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 
-import { distinctTexts } from './label-text.ts';
+import { distinctTexts } from '#components/marks/label-text.ts';
 
 /** Returns a function that names series by their nodes, clusters or the like if those tell them apart, or else by their labels. */
 export const useSeriesNames = (): ((sets: readonly Labels[]) => string[]) => {

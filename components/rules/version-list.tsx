@@ -5,8 +5,8 @@ import { useTimes } from '#components/shell/use-times.ts';
 import { useTranslations } from '#components/translations.tsx';
 import type { RuleVersionsDto } from '#lib/alerting/rules/api/schema.ts';
 
-import { VersionDiff } from './yaml-diff.tsx';
-import type { Texts } from './yaml-diff.tsx';
+import { VersionDiff } from '#components/marks/yaml-diff.tsx';
+import type { Texts } from '#components/marks/yaml-diff.tsx';
 
 type Version = Omit<RuleVersionsDto['versions'][number], 'rule' | 'yaml'>;
 

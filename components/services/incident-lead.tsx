@@ -1,4 +1,4 @@
-import type { About } from '#components/alerts/use-critical.ts';
+import type { About } from '#components/summary/use-critical.ts';
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
 import { SummaryLead } from '#components/summary/summary.tsx';

@@ -1,6 +1,6 @@
 import { useRanges } from '#components/explore/use-answers.ts';
 import { chartLines } from '#components/explore/chart-lines.ts';
-import { Lines } from '#components/node/key-charts.tsx';
+import { Lines } from '#components/profile/key-charts.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useRange } from '#components/shell/time-range.ts';
 import { useNow } from '#components/shell/use-now.ts';

@@ -1,11 +1,11 @@
 'use client';
 
 import { useRights } from '#components/accounts/rights.tsx';
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
+import { SubjectLead } from '#components/summary/subject-lead.tsx';
 import { BriefIncidents } from '#components/incidents/brief-incidents.tsx';
 import { useIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
-import { CreateAlert } from '#components/rules/create-alert.tsx';
+import { CreateAlert } from '#components/actions/create-alert.tsx';
 import { PageFailure } from '#components/shell/failure.tsx';
 import { Headline } from '#components/shell/headline.tsx';
 import { SERVICES_HREF } from '#components/shell/hrefs.ts';

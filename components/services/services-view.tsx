@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { SubjectLead } from '#components/summary/subject-lead.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { useOpenIncidents } from '#components/incidents/use-incidents.ts';
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { Failure } from '#components/shell/failure.tsx';

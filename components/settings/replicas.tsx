@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 
-import { ManualLinks } from '#components/help/manual-links.tsx';
+import { ManualLinks } from '#components/shell/manual-links.tsx';
 import { ForEditors } from '#components/accounts/rights.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Marked } from '#components/marks/glyphs.tsx';

@@ -17,7 +17,7 @@ import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
 import { useTimes } from '#components/shell/use-times.ts';
-import { UnusedTitles } from '#components/titles/unused-titles.tsx';
+import { UnusedTitles } from './unused-titles.tsx';
 import { useLang, useTranslations } from '#components/translations.tsx';
 import { address } from '#lib/view/api.ts';
 import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Button } from '#components/marks/button.tsx';
 import { Field } from '#components/marks/field.tsx';
 import { Segments } from '#components/marks/segments.tsx';
-import { fromLines, toLines } from '#components/rules/label-text.ts';
+import { fromLines, toLines } from '#components/marks/label-text.ts';
 import { Failure, useSubmit } from '#components/shell/failure.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { WatchdogDto, WatchdogWithUrlDto } from '#lib/alerting/watchdogs/api/schema.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { toast } from 'sonner';
 
-import { ManualLinks } from '#components/help/manual-links.tsx';
+import { ManualLinks } from './manual-links.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { messageOf } from '#lib/model/message-of.ts';
 

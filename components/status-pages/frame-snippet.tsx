@@ -1,4 +1,4 @@
-import { AllowedSites, useSites } from '#components/embed/allowed-sites.tsx';
+import { AllowedSites, useSites } from '#components/actions/allowed-sites.tsx';
 import { CopyButton } from '#components/shell/copy-button.tsx';
 import { frameHtml } from '#lib/view/format/embed-snippet.ts';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
-import type { About } from '#components/alerts/use-critical.ts';
+import { SubjectLead } from './subject-lead.tsx';
+import type { About } from './use-critical.ts';
 import { glyphOfMark } from '#components/marks/glyphs.tsx';
 import { Overlay } from '#components/shell/dialog.tsx';
 import { Lead } from '#components/shell/headline.tsx';

@@ -15,7 +15,7 @@ import { ClusterRows } from './cluster-rows.tsx';
 import { drawnClusters } from './drawn-clusters.ts';
 import { MapLegend } from './map-lines.tsx';
 import { NodeCard } from './node-card.tsx';
-import { PlaceChoice } from './place-choice.tsx';
+import { PlaceChoice } from '#components/marks/place-choice.tsx';
 
 const ROWS = 30;
 /** Fewer clusters need no filter. */

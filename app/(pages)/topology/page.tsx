@@ -1,5 +1,5 @@
 import { FirstIncidents } from '#components/incidents/first-incidents.tsx';
-import { Topology } from '#components/topology/topology.tsx';
+import { Topology } from '#components/pages/topology.tsx';
 import { readFirstIncidents } from '#lib/pages/page.ts';
 
 export const metadata = { title: 'Topology' };

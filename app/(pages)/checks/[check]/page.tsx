@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 
-import { CheckPage } from '#components/checks/check-page.tsx';
+import { CheckPage } from '#components/pages/check-page.tsx';
 import { clusterHref, withQuery } from '#components/shell/hrefs.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import { isKnownCluster, readNaming, readPageTitle } from '#lib/pages/page.ts';

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 
-import { IncidentPage } from '#components/incidents/incident-page.tsx';
+import { IncidentPage } from '#components/pages/incident-page.tsx';
 import { isKnownIncident, readFirstIncident } from '#lib/pages/page.ts';
 import { isolated } from '#lib/messages/visible.ts';
 

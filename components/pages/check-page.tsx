@@ -9,8 +9,8 @@ import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { checkIn } from '#lib/model/titles.ts';
 
-import { CheckFacts } from './check-facts.tsx';
-import { TargetButtons } from './target-buttons.tsx';
+import { CheckFacts } from '#components/checks/check-facts.tsx';
+import { TargetButtons } from '#components/checks/target-buttons.tsx';
 
 const Paused = ({ id }: { id: string }) => {
   const t = useTranslations();

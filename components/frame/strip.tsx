@@ -7,12 +7,12 @@ import { useLang, useTranslations } from '#components/translations.tsx';
 import { clockTime } from '#lib/view/format/time.ts';
 import { toServerTime } from '#lib/view/client/server-clock.ts';
 
-import { useInstant } from './instant.tsx';
-import { Link } from './link.tsx';
-import { useSnapshot } from './live.ts';
-import { LostBand } from './lost-connection.tsx';
-import { PreferencesMenu } from './preferences-menu.tsx';
-import { useBrowserClock, useStoppedAt } from './use-now.ts';
+import { useInstant } from '#components/shell/instant.tsx';
+import { Link } from '#components/shell/link.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
+import { LostBand } from '#components/shell/lost-connection.tsx';
+import { PreferencesMenu } from '#components/shell/preferences-menu.tsx';
+import { useBrowserClock, useStoppedAt } from '#components/shell/use-now.ts';
 
 const STALE_MS = 10_000;
 

@@ -9,13 +9,13 @@ import { address } from '#lib/view/api.ts';
 import { clockTime, localInput, sinceSpan } from '#lib/view/format/time.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
 
-import { useInstant } from './instant.tsx';
-import { LazyPopover } from './on-demand.tsx';
-import { RangePicker } from './range-picker.tsx';
-import { useJson } from './read.ts';
+import { useInstant } from '#components/shell/instant.tsx';
+import { LazyPopover } from '#components/shell/on-demand.tsx';
+import { RangePicker } from '#components/shell/range-picker.tsx';
+import { useJson } from '#components/shell/read.ts';
 import { Scrubber } from './scrubber.tsx';
-import { goTo, isZoomed, NOTABLE, resetZoom } from './travel.ts';
-import { useClock, useNow, useStoppedAt } from './use-now.ts';
+import { goTo, isZoomed, NOTABLE, resetZoom } from '#components/shell/travel.ts';
+import { useClock, useNow, useStoppedAt } from '#components/shell/use-now.ts';
 
 const MINUTE_MS = 60_000;
 const PRESETS_MS = [5, 15, 60, 360, 1440].map((minutes) => minutes * MINUTE_MS);

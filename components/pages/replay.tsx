@@ -13,8 +13,8 @@ import { isFleet } from '#lib/model/clusters/size.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { sizeOf } from '#lib/status/summaries/clusters.ts';
 
-import { IncidentTimeline } from './incident-timeline.tsx';
-import type { Period } from './incident-timeline.tsx';
+import { IncidentTimeline } from '#components/incidents/incident-timeline.tsx';
+import type { Period } from '#components/incidents/incident-timeline.tsx';
 
 const ROWS = 8;
 const DRAG_MS = 200;

@@ -14,33 +14,33 @@ import { LangProvider, TitlesProvider, useTranslations } from '#components/trans
 import type { Lang } from '#lib/messages/lang.ts';
 import { browserNow, syncClock } from '#lib/view/client/server-clock.ts';
 
-import { Canary } from './canary.tsx';
-import { onDemand } from './on-demand.tsx';
-import { showFailure } from './failure.tsx';
-import { useInstant } from './instant.tsx';
-import { useHref } from './link.tsx';
-import { FirstProvider, useSnapshot } from './live.ts';
-import type { FirstSnapshot } from './live.ts';
-import { Timed, useIsolated } from './lost-connection.tsx';
-import { useIsOpening } from './opening.tsx';
-import { toggleTheme } from './preferences.ts';
+import { Canary } from '#components/shell/canary.tsx';
+import { onDemand } from '#components/shell/on-demand.tsx';
+import { showFailure } from '#components/shell/failure.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useHref } from '#components/shell/link.tsx';
+import { FirstProvider, useSnapshot } from '#components/shell/live.ts';
+import type { FirstSnapshot } from '#components/shell/live.ts';
+import { Timed, useIsolated } from '#components/shell/lost-connection.tsx';
+import { useIsOpening } from '#components/shell/opening.tsx';
+import { toggleTheme } from '#components/shell/preferences.ts';
 import type { Entry } from './palette.tsx';
-import { PAGES } from './pages.ts';
+import { PAGES } from '#components/shell/pages.ts';
 import { Rail } from './rail.tsx';
 import { SampleBand, SampleControls } from './sample-notice.tsx';
-import { SectionTabs } from './section-tabs.tsx';
+import { SectionTabs } from '#components/shell/section-tabs.tsx';
 import { Strip } from './strip.tsx';
 import { TimeField } from './time-field.tsx';
-import { goTo, setWall, step } from './travel.ts';
+import { goTo, setWall, step } from '#components/shell/travel.ts';
 import { Troubles } from './troubles.tsx';
-import { isTyping } from './typing.ts';
-import { mayLeave } from './unsaved.ts';
-import { useStoppedAt } from './use-now.ts';
-import { useWall } from './use-wall.ts';
+import { isTyping } from '#components/shell/typing.ts';
+import { mayLeave } from '#components/shell/unsaved.ts';
+import { useStoppedAt } from '#components/shell/use-now.ts';
+import { useWall } from '#components/shell/use-wall.ts';
 
 const FaultDrawer = onDemand(async () => (await import('#components/faults/fault-drawer.tsx')).FaultDrawer);
 const Palette = onDemand(async () => (await import('./palette.tsx')).Palette);
-const Shortcuts = onDemand(async () => (await import('./shortcuts.tsx')).Shortcuts);
+const Shortcuts = onDemand(async () => (await import('#components/shell/shortcuts.tsx')).Shortcuts);
 
 /** Why the snapshot at the page's time is unavailable. */
 const Failure = () => {

@@ -8,10 +8,10 @@ import { getJson } from '#lib/view/client/http.ts';
 import { clockTime } from '#lib/view/format/time.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
 
-import { useInstant } from './instant.tsx';
-import { useRange } from './time-range.ts';
-import { goTo, watchChoices } from './travel.ts';
-import { useClock } from './use-now.ts';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useRange } from '#components/shell/time-range.ts';
+import { goTo, watchChoices } from '#components/shell/travel.ts';
+import { useClock } from '#components/shell/use-now.ts';
 
 const BUCKETS = 90;
 const REFRESH_MS = 10_000;

@@ -6,9 +6,9 @@ import { useTranslations } from '#components/translations.tsx';
 import type { StatusDto } from '#lib/status/schema.ts';
 import { request } from '#lib/view/client/http.ts';
 
-import { showFailure } from './failure.tsx';
-import { useInstant } from './instant.tsx';
-import { useSnapshot } from './live.ts';
+import { showFailure } from '#components/shell/failure.tsx';
+import { useInstant } from '#components/shell/instant.tsx';
+import { useSnapshot } from '#components/shell/live.ts';
 
 /** More would push the clusters off the screen. */
 const SHOWN = 3;

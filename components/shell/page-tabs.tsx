@@ -1,5 +1,5 @@
-import { Link } from '#components/shell/link.tsx';
-import { useOptions } from '#components/shell/use-options.ts';
+import { Link } from './link.tsx';
+import { useOptions } from './use-options.ts';
 
 /** The tabs of a page. Each has a URL. The children stand at the other end. */
 export const PageTabs = <Tab extends string>({

@@ -22,16 +22,16 @@ import type { IncidentDto, IncidentPageDto } from '#lib/incidents/api/schema.ts'
 import { ApiError, request } from '#lib/view/client/http.ts';
 import { wholeSeconds } from '#lib/view/format/time.ts';
 
-import { Evidence } from './evidence.tsx';
-import { Explanations, NextCheck } from './explanation.tsx';
-import { ReportButtons } from './export.tsx';
-import { Impact } from './impact.tsx';
+import { Evidence } from '#components/incidents/evidence.tsx';
+import { Explanations, NextCheck } from '#components/incidents/explanation.tsx';
+import { ReportButtons } from '#components/incidents/export.tsx';
+import { Impact } from '#components/incidents/impact.tsx';
 import { IncidentAlerts } from './incident-alerts.tsx';
-import { IncidentLink } from './news.tsx';
-import { Owner } from './owner.tsx';
+import { IncidentLink } from '#components/incidents/news.tsx';
+import { Owner } from '#components/incidents/owner.tsx';
 import { AllEvents, IncidentHistory } from './incident-history.tsx';
 import { Replay } from './replay.tsx';
-import { useIncidentNews } from './use-incidents.ts';
+import { useIncidentNews } from '#components/incidents/use-incidents.ts';
 
 const ServiceIncidentSection = dynamic(
   async () => (await import('#components/services/incident-section.tsx')).ServiceIncidentSection,

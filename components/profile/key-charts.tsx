@@ -3,7 +3,7 @@ import { chartLines } from '#components/explore/chart-lines.ts';
 import type { ChartLine } from '#components/explore/chart-lines.ts';
 import { useRanges } from '#components/explore/use-answers.ts';
 import { ValueChart } from '#components/explore/value-chart.tsx';
-import { CreateAlert } from '#components/rules/create-alert.tsx';
+import { CreateAlert } from '#components/actions/create-alert.tsx';
 import { LoadingChart } from '#components/shell/failure.tsx';
 import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';

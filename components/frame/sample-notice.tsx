@@ -6,7 +6,7 @@ import { Button } from '#components/marks/button.tsx';
 import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
 import { localeOf } from '#lib/messages/lang.ts';
 
-import { useSample } from './use-sample.ts';
+import { useSample } from '#components/shell/use-sample.ts';
 
 interface Props {
   readonly onOpen: (dialog: 'faults' | 'add') => void;

@@ -5,8 +5,8 @@ import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { ManualLinks } from '#components/help/manual-links.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
+import { ManualLinks } from '#components/shell/manual-links.tsx';
 import { UnreadNotice } from '#components/kubernetes/unread-notice.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { SectionHead } from '#components/marks/section-head.tsx';
@@ -14,7 +14,7 @@ import { OpenRisks } from '#components/risks/open-risks.tsx';
 import { InfrastructureSection, useWorst } from '#components/services/overview-section.tsx';
 import type { FirstServices } from '#components/services/overview-section.tsx';
 import { AddButton } from '#components/settings/add-button.tsx';
-import { ReceiverNotice } from '#components/settings/receiver-notice.tsx';
+import { ReceiverNotice } from '#components/alerts/receiver-notice.tsx';
 import { clusterHref } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
 import { Link } from '#components/shell/link.tsx';
@@ -25,13 +25,13 @@ import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
 import { largestFleet, sizeOf, worstFirst, worstVerdict } from '#lib/status/summaries/clusters.ts';
 
-import { ClusterTable } from './cluster-table.tsx';
-import { Totals } from './counts.tsx';
-import { FiringAlerts } from './firing-alerts.tsx';
-import { NoCluster } from './no-cluster.tsx';
-import { RecentChanges } from './recent-changes.tsx';
-import { useKinds } from './use-kinds.ts';
-import { Verdict } from './verdict.tsx';
+import { ClusterTable } from '#components/overview/cluster-table.tsx';
+import { Totals } from '#components/overview/counts.tsx';
+import { FiringAlerts } from '#components/overview/firing-alerts.tsx';
+import { NoCluster } from '#components/overview/no-cluster.tsx';
+import { RecentChanges } from '#components/overview/recent-changes.tsx';
+import { useKinds } from '#components/overview/use-kinds.ts';
+import { Verdict } from '#components/overview/verdict.tsx';
 
 // Most installations need only one of the two. With a `loading` fallback, the server would stream them after the
 // page, and hydration would replace them with the fallback again.
@@ -39,14 +39,14 @@ const FleetSection = dynamic(async () => (await import('#components/fleet/fleet-
 const ClusterPicture = dynamic(
   async () => (await import('#components/topology/cluster-picture.tsx')).ClusterPicture,
 );
-const CheckTable = dynamic(async () => (await import('./check-table.tsx')).CheckTable);
+const CheckTable = dynamic(async () => (await import('#components/overview/check-table.tsx')).CheckTable);
 const FleetGrid = dynamic(async () => (await import('#components/fleet-grid/fleet-grid.tsx')).FleetGrid);
 
 /** Of the fleet map. */
 const MIN_ROWS = 4;
 const MAX_ROWS = 12;
 
-const HubOverview = dynamic(async () => (await import('#components/sites/hub-overview.tsx')).HubOverview, {
+const HubOverview = dynamic(async () => (await import('./hub-overview.tsx')).HubOverview, {
   loading: () => <div className="skeleton mb-6 h-56" />,
 });
 

@@ -17,13 +17,21 @@ import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { checkIn } from '#lib/model/titles.ts';
 import { request } from '#lib/view/client/http.ts';
 
-import { Overlay } from './dialog.tsx';
-import { Failure, showFailure } from './failure.tsx';
-import { checkHref, clusterHref, hostHref, incidentHref, nodeHref, ruleHref, serviceHref } from './hrefs.ts';
-import { useSnapshot } from './live.ts';
-import { SECTIONS } from './pages.ts';
-import { useJson, useRead } from './read.ts';
-import { useDebounced } from './use-debounced.ts';
+import { Overlay } from '#components/shell/dialog.tsx';
+import { Failure, showFailure } from '#components/shell/failure.tsx';
+import {
+  checkHref,
+  clusterHref,
+  hostHref,
+  incidentHref,
+  nodeHref,
+  ruleHref,
+  serviceHref,
+} from '#components/shell/hrefs.ts';
+import { useSnapshot } from '#components/shell/live.ts';
+import { SECTIONS } from '#components/shell/pages.ts';
+import { useJson, useRead } from '#components/shell/read.ts';
+import { useDebounced } from '#components/shell/use-debounced.ts';
 
 const TYPING_MS = 120;
 

@@ -7,7 +7,8 @@ import { useTranslations } from '#components/translations.tsx';
 
 import type { EmbedSubject } from './subject.ts';
 
-const SnippetSheet = dynamic(() => import('./snippet-sheet.tsx'), { ssr: false });
+// oxlint-disable-next-line no-restricted-imports -- the dialog previews panels, which are made of most other parts
+const SnippetSheet = dynamic(() => import('#components/embed/snippet-sheet.tsx'), { ssr: false });
 
 /** Opens the dialog that creates the HTML for embedding this panel in another page. */
 export const EmbedButton = (subject: EmbedSubject) => {

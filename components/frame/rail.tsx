@@ -4,11 +4,11 @@ import { useState } from 'react';
 
 import { useTranslations } from '#components/translations.tsx';
 
-import { useAlertCounts } from './alert-counts.ts';
-import { LazyOverlay } from './on-demand.tsx';
-import { Link } from './link.tsx';
-import { sectionOf, SECTIONS } from './pages.ts';
-import type { Section } from './pages.ts';
+import { useAlertCounts } from '#components/shell/alert-counts.ts';
+import { LazyOverlay } from '#components/shell/on-demand.tsx';
+import { Link } from '#components/shell/link.tsx';
+import { sectionOf, SECTIONS } from '#components/shell/pages.ts';
+import type { Section } from '#components/shell/pages.ts';
 
 /** The pages that don't fit in the navigation bar on phones. */
 const More = ({ current }: { current: Section | undefined }) => {

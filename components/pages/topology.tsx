@@ -1,8 +1,8 @@
 'use client';
 
 import { ClusterPage } from '#components/cluster/cluster-page.tsx';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
-import { PageTabs } from '#components/marks/page-tabs.tsx';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
+import { PageTabs } from '#components/shell/page-tabs.tsx';
 import { NoCluster } from '#components/overview/no-cluster.tsx';
 import { ServicesView } from '#components/services/services-view.tsx';
 import { useInfrastructure } from '#components/services/use-infrastructure.ts';
@@ -12,8 +12,8 @@ import { useOptions } from '#components/shell/use-options.ts';
 import { useTranslations } from '#components/translations.tsx';
 import { worstFirst } from '#lib/status/summaries/clusters.ts';
 
-import { AllClusters } from './all-clusters.tsx';
-import { TopologyHead } from './topology-head.tsx';
+import { AllClusters } from '#components/topology/all-clusters.tsx';
+import { TopologyHead } from '#components/topology/topology-head.tsx';
 
 const VIEWS = { map: 'ui.map', grid: 'map.grid', services: 'services.title' } as const;
 

@@ -12,7 +12,7 @@ import type { IncidentPageDto } from '#lib/incidents/api/schema.ts';
 import { turningPoints } from '#lib/view/client/turning-points.ts';
 import type { TurningPoint } from '#lib/view/client/turning-points.ts';
 
-import { NoteButton } from './note.tsx';
+import { NoteButton } from '#components/incidents/note.tsx';
 
 const Row = ({ point: { at, text, event, more } }: { point: TurningPoint }) => {
   const t = useTranslations();

@@ -1,4 +1,4 @@
-import { Segments } from '#components/marks/segments.tsx';
+import { Segments } from './segments.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { PlaceKind } from '#lib/view/topology/groups.ts';
 

@@ -1,6 +1,6 @@
-import { SubjectLead } from '#components/alerts/subject-lead.tsx';
-import { useCritical } from '#components/alerts/use-critical.ts';
-import { EmbedButton } from '#components/embed/snippet-dialog.tsx';
+import { SubjectLead } from '#components/summary/subject-lead.tsx';
+import { useCritical } from '#components/summary/use-critical.ts';
+import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
 import { Totals } from '#components/overview/counts.tsx';
 import { useHeadline } from '#components/overview/use-headline.ts';
 import { useKinds } from '#components/overview/use-kinds.ts';
@@ -13,11 +13,11 @@ import type { Status } from '#lib/model/status.ts';
 import type { SitesDto } from '#lib/sites/api/schema.ts';
 import { NOTHING_CRITICAL } from '#lib/status/summaries/critical.ts';
 
-import { sumOf, useSiteText } from './marks.tsx';
-import { SiteItems } from './site-items.tsx';
-import { SiteSection } from './site-section.tsx';
-import { SiteTable } from './site-table.tsx';
-import { useSites } from './use-sites.ts';
+import { sumOf, useSiteText } from '#components/sites/marks.tsx';
+import { SiteItems } from '#components/sites/site-items.tsx';
+import { SiteSection } from '#components/sites/site-section.tsx';
+import { SiteTable } from '#components/sites/site-table.tsx';
+import { useSites } from '#components/sites/use-sites.ts';
 
 type Own = Pick<React.ComponentProps<typeof Verdict>, 'clusters' | 'services'>;
 

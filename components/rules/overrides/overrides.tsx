@@ -170,7 +170,11 @@ export const Overrides = ({
           key={i}
           form={overrideFormOf(override)}
           usual={usual}
-          note={t('overrides.from', { from: override.from })}
+          note={t('overrides.from', {
+            from: override.from,
+            hasTime: override.timeLeftSeconds === undefined ? 'no' : 'yes',
+            leftMs: 1000 * (override.timeLeftSeconds ?? 0),
+          })}
         />
       ))}
       {own.map((form, i) => (

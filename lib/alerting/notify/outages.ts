@@ -1,5 +1,6 @@
 import { OUTAGE_ALERTS } from '#lib/alerting/rules/finding-rules.ts';
 import { GROUPS_WITHOUT_LEADER, NO_LEADER, WRITES_FAILING } from '#lib/consensus/findings/alerts.ts';
+import { generalOf } from '#lib/model/alerts/general-alerts.ts';
 
 import type { RoutedAlert } from './routed-alert.ts';
 
@@ -8,7 +9,7 @@ type Named = Pick<RoutedAlert, 'labels' | 'isBuiltin'>;
 const isAmong =
   (names: ReadonlySet<string>) =>
   ({ labels, isBuiltin }: Named): boolean =>
-    isBuiltin === true && names.has(labels.alertname ?? '');
+    isBuiltin === true && names.has(generalOf(labels.alertname) ?? labels.alertname ?? '');
 
 /** Whether an alert says that a cluster takes no writes. */
 export const isOutage = isAmong(OUTAGE_ALERTS);

@@ -43,9 +43,12 @@ export interface RuleDraft {
   readonly overrides?: readonly RuleOverride[];
 }
 
-/** An override that comes from the configuration file, or follows from one of `NodeDown`. */
+/** An override that comes from the configuration file, or follows from one of another rule. */
 export interface GivenOverride extends RuleOverride {
-  readonly from: 'file' | 'NodeDown';
+  /** `file`, or the name of that rule. */
+  readonly from: string;
+  /** The threshold of `LimitApproaching`, for a system's own warning about a limit. */
+  readonly timeLeftSeconds?: number | undefined;
 }
 
 export interface Rule extends RuleDraft {

@@ -124,7 +124,7 @@ const indexOf = (silences: readonly Silence[]): ((labels: Labels, context: Alert
   return (labels, context) =>
     others.concat(
       ...byLabel.map(({ name, byValue }) =>
-        [...new Set([labelOf(labels, name), ...impliedValues(name, context)])].flatMap(
+        [...new Set([labelOf(labels, name), ...impliedValues(name, labels, context)])].flatMap(
           (value) => byValue.get(value) ?? [],
         ),
       ),

@@ -2,6 +2,7 @@ import { labelOf } from '../series/labels.ts';
 import type { Labels } from '../series/labels.ts';
 import type { Matcher } from '../series/matcher.ts';
 import type { TextTest } from '../strings/regex.ts';
+import { generalOf } from './general-alerts.ts';
 
 /** What matchers can select an alert by besides its labels. None of it is part of the alert's identity. */
 export interface AlertContext {
@@ -18,9 +19,11 @@ const STATES = /^(?:(?:firing|pending|suppressed|resolved)(?:\||$))+$/;
 /** The values that a name has for an alert, apart from the label of that name. */
 export const impliedValues = (
   name: string,
+  { alertname }: Labels,
   { clusters, incident, state }: AlertContext,
 ): readonly string[] => {
   if (name === 'cluster') return clusters ?? NONE;
+  if (name === 'alertname') return [generalOf(alertname) ?? NONE].flat();
   if (name === 'incident' && incident != null) return [incident];
   return name === 'state' && state !== undefined ? [state] : NONE;
 };
@@ -40,7 +43,7 @@ export const satisfies = (
 ): boolean => {
   const isNegated = op.startsWith('!');
   // Many metrics have a label `state`, which `state=~".+"` is about.
-  const implied = name === 'state' && !STATES.test(value) ? NONE : impliedValues(name, context);
+  const implied = name === 'state' && !STATES.test(value) ? NONE : impliedValues(name, labels, context);
   const label = labelOf(labels, name);
   // An alert is sent with a cluster of its node as a label, which doesn't make that its own.
   const own = implied.includes(label) ? '' : label;

@@ -98,8 +98,8 @@ export const RuleSchema = RuleDraftSchema.extend({
       isPerCluster: z.boolean(),
       /** Unless an override gives a severity, it is a warning for a member of a cluster that has others. */
       isWarningAmongPeers: z.literal(true).optional(),
-      /** Overrides from the configuration file, and those that follow from `NodeDown`. */
-      given: z.array(RuleOverrideSchema.extend({ from: z.enum(['file', 'NodeDown']) })),
+      /** Overrides from the configuration file, and those that follow from the rule that `from` names. */
+      given: z.array(RuleOverrideSchema.extend({ from: z.string(), timeLeftSeconds: z.number().optional() })),
     })
     .optional(),
 });

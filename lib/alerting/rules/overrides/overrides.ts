@@ -4,15 +4,13 @@ import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 
 import { BUILTIN_RULES, DECLARED_RULES } from '../builtin-rules.ts';
 import type { GivenOverride, Rule } from '../rule.ts';
-import { thresholdOf, withThreshold } from './threshold.ts';
+import { followedBy } from './followed.ts';
+import { thresholdOf, withThreshold, withTimeLeft } from './threshold.ts';
 
 /** An item of `rule_overrides`. */
 export interface FileOverride extends RuleOverride {
   readonly alert: string;
 }
-
-/** Whoever tolerates a short outage of a node doesn't want these warnings about the same outage. */
-const FOLLOWING_NODE_DOWN = new Set(['NodeSuspect', 'QuorumAtRisk']);
 
 /** Whether the alerts of a built-in rule name a cluster or one of its nodes. */
 export const isPerCluster = ({ name }: Rule): boolean => DECLARED_RULES.get(name)?.isClusterless !== true;
@@ -40,10 +38,13 @@ const exprWith = ({ name, expr }: Rule, threshold: number): string => {
 };
 
 /** A rule with the changes of an override, whichever clusters that names. Its unit tests no longer apply. */
-export const overridden = (rule: Rule, { forMs, threshold, severity, receiver }: RuleOverride): Rule => ({
+export const overridden = (
+  rule: Rule,
+  { forMs, threshold, timeLeftSeconds, severity, receiver }: Omit<GivenOverride, 'from'>,
+): Rule => ({
   ...rule,
   forMs: forMs ?? rule.forMs,
-  expr: threshold === undefined ? rule.expr : exprWith(rule, threshold),
+  expr: withTimeLeft(threshold === undefined ? rule.expr : exprWith(rule, threshold), timeLeftSeconds),
   labels: {
     ...rule.labels,
     ...(severity === undefined ? {} : { severity }),
@@ -64,23 +65,26 @@ export const overridden = (rule: Rule, { forMs, threshold, severity, receiver }:
 
 /** The overrides of a built-in rule that aren't edited on its own page. @param edited those that are, by rule */
 export const givenOverridesOf = (
-  { name, forMs: usualMs }: Rule,
+  rule: Rule,
   file: readonly FileOverride[],
   edited: (name: string) => readonly RuleOverride[],
 ): GivenOverride[] => {
-  const inFile = (of: string): GivenOverride[] =>
-    file.flatMap(({ alert, ...override }) => (alert === of ? { ...override, from: 'file' } : []));
-  const hasOwnDuration = [...inFile(name), ...edited(name)].some(
-    ({ clusters, forMs }) => clusters === undefined && forMs !== undefined,
+  const inFile = (of: string): RuleOverride[] =>
+    file.flatMap(({ alert, ...override }) => (alert === of ? override : []));
+  const all = (of: string): RuleOverride[] => [...inFile(of), ...edited(of)];
+  const changesOf = (override: object): [string, unknown][] =>
+    Object.entries(override).filter(([key, value]) => key !== 'clusters' && value !== undefined);
+  // What it has itself for all clusters also outranks what it would follow for one of them.
+  const own = new Map(all(rule.name).flatMap((each) => (each.clusters === undefined ? changesOf(each) : [])));
+  const followed = Object.entries(followedBy(rule)).flatMap(([from, take]) =>
+    all(from).flatMap((override): GivenOverride[] => {
+      const changes = changesOf(take(override)).filter(([key]) => !own.has(key));
+      return changes.length === 0
+        ? []
+        : [{ ...Object.fromEntries(changes), clusters: override.clusters, from }];
+    }),
   );
-  const followed =
-    FOLLOWING_NODE_DOWN.has(name) && !hasOwnDuration ? [...inFile('NodeDown'), ...edited('NodeDown')] : [];
-  return [
-    ...followed.flatMap(({ clusters, forMs }): GivenOverride[] =>
-      forMs === undefined ? [] : [{ clusters, forMs: Math.max(usualMs, forMs), from: 'NodeDown' }],
-    ),
-    ...inFile(name),
-  ];
+  return [...followed, ...inFile(rule.name).map((override) => ({ ...override, from: 'file' }))];
 };
 
 /** A built-in rule as it acts on clusters without overrides of their own. */

@@ -19,3 +19,7 @@ export const withThreshold = (expr: string, threshold: number): string => {
   const place = thresholdOf(expr)?.place;
   return place === undefined ? expr : `${expr.slice(0, place.from)}${threshold}${expr.slice(place.to)}`;
 };
+
+/** A system's warning about a limit ends with the time left at which it fires by its forecast. Undefined: it stays. */
+export const withTimeLeft = (expr: string, seconds: number | undefined): string =>
+  seconds === undefined ? expr : expr.replace(/\S+$/, String(seconds));

@@ -44,8 +44,12 @@ export const variantsOf = (rule: Rule, topology: () => Topology): Variants | nul
   const overridesFor = (own: readonly string[]) =>
     own.length === 0 ? [] : scoped.filter(({ clusters }) => own.every((id) => clusters?.includes(id)));
   const known = new Map<string, Rule>();
+  // Two overrides of one cluster may each change another number.
+  const expressions = new Set([rule.expr]);
+  for (const override of scoped)
+    for (const expr of Array.from(expressions)) expressions.add(overridden({ ...rule, expr }, override).expr);
   return {
-    expressions: [...new Set([rule.expr, ...scoped.map((override) => overridden(rule, override).expr)])],
+    expressions: [...expressions],
     of: (labels) => {
       const own = clustersOf(labels, topology());
       const isWarning = isGraded && hasPeers(own, labels, topology());

@@ -15,7 +15,7 @@ const MAX_GROUPS = 4;
 
 const DATA_LOST: FindingAlert = {
   name: 'DataLost',
-  // `RedisDataLost` says the same.
+  // `RedisDataLost` fires in its place: see `general-alerts.ts`.
   unless: 'quorate_cluster_info{system=~"redis.*"}',
   inMaintenance: 'sent',
   severity: 'critical',

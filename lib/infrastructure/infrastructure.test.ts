@@ -313,7 +313,7 @@ test('a call stays known while one of the two proxies that report it can be scra
   assert.deepEqual(calls.map(textOf), ['shop/web → shop/cart-v1 3 0 3 5']);
 });
 
-test('a machine has its utilization and its fullest file system; images and memory don’t count', () => {
+test('a machine has its utilization and its fullest file system; those without alerts don’t count', () => {
   const disk = (mountpoint: string, fstype: string, free: number): string =>
     `node_filesystem_avail_bytes{mountpoint="${mountpoint}",fstype="${fstype}"} ${free}
 node_filesystem_size_bytes{mountpoint="${mountpoint}",fstype="${fstype}"} 100
@@ -323,7 +323,7 @@ node_filesystem_size_bytes{mountpoint="${mountpoint}",fstype="${fstype}"} 100
       `node_uname_info{nodename="db-1"} 1
 node_cpu_seconds_total{cpu="0",mode="idle"} ${s / 4}
 node_cpu_seconds_total{cpu="0",mode="user"} ${s * 0.75}
-${disk('/', 'ext4', 60)}${disk('/data', 'xfs', 5)}${disk('/run', 'tmpfs', 0)}`,
+${disk('/', 'ext4', 60)}${disk('/data', 'xfs', 5)}${disk('/run', 'tmpfs', 0)}${disk('/snap/core', 'fuse.snapfuse', 0)}`,
     'node/b:9100': () => 'node_uname_info{nodename="db-2"} 1\n',
   });
   assert.deepEqual(hosts, [

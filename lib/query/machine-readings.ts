@@ -1,6 +1,7 @@
 import { hostOf, parseHostPort } from '#lib/model/targets/host-port.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
+import { COUNTED_FILE_SYSTEMS } from '#lib/model/risks/file-systems.ts';
 import type { Task } from '#lib/model/task.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { Expr } from './promql/ast.ts';
@@ -9,9 +10,8 @@ import type { Queryable } from './promql/value.ts';
 
 /** A machine that wasn't scraped within this time has no readings. */
 const LOOKBACK_MS = 60_000;
-/** The free share of each file system. Excludes those in memory, and images, which are always full. */
-export const FREE_SHARE =
-  'node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|devtmpfs|overlay|squashfs|iso9660|erofs"} / node_filesystem_size_bytes';
+/** The free share of each file system that counts. */
+export const FREE_SHARE = `node_filesystem_avail_bytes{${COUNTED_FILE_SYSTEMS}} / node_filesystem_size_bytes`;
 
 // Metric names of Prometheus's node exporter.
 const UPTIME = parsePromql(

@@ -1,3 +1,4 @@
+import { COUNTED_FILE_SYSTEMS } from '#lib/model/risks/file-systems.ts';
 import { isResource, LIMIT_METRICS, RESOURCES } from '#lib/model/risks/limit.ts';
 import type { ResourceId } from '#lib/model/risks/limit.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -33,16 +34,12 @@ const ofMember = ({ cluster, node, resource = '', part }: Labels): LimitLabels |
     ? { ...present({ cluster, node: RESOURCES[resource].isOfCluster === true ? '' : node, part }), resource }
     : null;
 
-/** Images are always full, and the system's own file systems in memory hold nobody's data. */
-const ON_DISK =
-  '{fstype!~"ramfs|devtmpfs|rootfs|overlay|squashfs|iso9660|erofs|nsfs|fuse\\\\.(?:lxcfs|snapfuse|portal)", mountpoint!~"/(?:run|dev|sys|proc|snap|var/lib/kubelet/.+)(?:/.*)?"}';
-
 const ofHost = (resource: ResourceId, metric: string, allowed: string): LimitSource => ({
   of: 'host',
   metric,
   has: 'free',
   allowed,
-  filter: ON_DISK,
+  filter: `{${COUNTED_FILE_SYSTEMS}}`,
   readOnly: 'node_filesystem_readonly',
   labelsOf: ({ job, instance, host, mountpoint: part }) => ({
     ...present({ job, instance, host, part }),
@@ -89,7 +86,7 @@ export const SOURCES: readonly LimitSource[] = [
   {
     ...ofHost('inodes', 'node_filesystem_files_free', 'node_filesystem_files'),
     // ZFS derives them from its free space, so they would repeat that alert.
-    filter: ON_DISK.replace('{', '{fstype!="zfs", '),
+    filter: `{fstype!="zfs", ${COUNTED_FILE_SYSTEMS}}`,
   },
   ofKernel('file-descriptors', 'node_filefd_allocated', 'node_filefd_maximum'),
   ofKernel('tracked-connections', 'node_nf_conntrack_entries', 'node_nf_conntrack_entries_limit'),

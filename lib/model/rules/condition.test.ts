@@ -57,3 +57,9 @@ test('an expression that isn’t one comparison with a number is left to the edi
 test('the threshold for a chart applies to its whole query', () => {
   assert.deepEqual(['a', 'a or b', 'a < 3'].map(alertExprFor), ['a > ', '(a or b) > ', 'a < 3']);
 });
+
+test('a rule about disk use that was stored with other file systems is still that signal', () => {
+  const stored =
+    '100 * (1 - node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|devtmpfs|squashfs|iso9660|erofs"} / node_filesystem_size_bytes) > 90';
+  assert.deepEqual(conditionOf(stored)?.subject, { kind: 'signal', signal: 'disk', scope: '' });
+});

@@ -1,3 +1,4 @@
+import { COUNTED_FILE_SYSTEMS } from '../risks/file-systems.ts';
 import type { Matcher } from '../series/matcher.ts';
 import { comparedPart, COMPARISONS } from './comparison.ts';
 import type { ComparisonOp } from './comparison.ts';
@@ -112,6 +113,9 @@ const metricSubjectOf = (query: string): MetricSubject | null => {
   return queryOf(share) === query ? share : null;
 };
 
+/** In the rules about disk use that releases up to 0.5.0 have stored. */
+const FORMER_FILE_SYSTEMS = 'fstype!~"tmpfs|ramfs|devtmpfs|squashfs|iso9660|erofs"';
+
 /** What the builder shows for a query. */
 export const subjectOf = (query: string): Subject => {
   const filters = filtersIn(query);
@@ -120,8 +124,9 @@ export const subjectOf = (query: string): Subject => {
     signal,
     scope: filters.find(({ name }) => name === SIGNALS[signal].scope)?.value ?? '',
   }));
+  const current = query.replace(FORMER_FILE_SYSTEMS, COUNTED_FILE_SYSTEMS);
   return (
-    signals.find((each) => queryOf(each) === query) ?? metricSubjectOf(query) ?? { kind: 'query', query }
+    signals.find((each) => queryOf(each) === current) ?? metricSubjectOf(query) ?? { kind: 'query', query }
   );
 };
 

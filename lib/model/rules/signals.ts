@@ -1,3 +1,4 @@
+import { COUNTED_FILE_SYSTEMS } from '../risks/file-systems.ts';
 import { LIMIT_METRICS } from '../risks/limit.ts';
 import { SERVICE_METRICS } from '../service.ts';
 import { CERTIFICATE_METRIC } from '../targets/certificate.ts';
@@ -64,7 +65,6 @@ const OF_HOSTS = {
   needs: 'node-exporter',
 } as const;
 const LEADER_CHANGES = 'quorate_cluster_leader_changes_total';
-const ON_DISK = 'fstype!~"tmpfs|ramfs|devtmpfs|squashfs|iso9660|erofs"';
 
 /** In the order of the form. The message `builder.signal.ID` names each. */
 const ALL = {
@@ -161,7 +161,7 @@ const ALL = {
   disk: {
     ...OF_HOSTS,
     query: (matcher) =>
-      `100 * (1 - ${select('node_filesystem_avail_bytes', ON_DISK, matcher)} / node_filesystem_size_bytes)`,
+      `100 * (1 - ${select('node_filesystem_avail_bytes', COUNTED_FILE_SYSTEMS, matcher)} / node_filesystem_size_bytes)`,
     name: 'Disk use',
   },
   'service-errors': {

@@ -48,8 +48,11 @@ export interface Adapter<Own extends string = never> {
    * count: see `detection/service/neighbors.ts`.
    */
   readonly listsNeighbors?: true;
-  /** The states of a replica that show only beside the report of its leader. They replace its own symptoms. */
-  readonly statesBeside?: (replica: Fields, leader: Fields) => readonly StateSeen[];
+  /**
+   * The states of a replica that show only beside the report of its leader. They replace its own symptoms.
+   * @param isDirect whether it is set up to replicate from the leader, and not from another server
+   */
+  readonly statesBeside?: (replica: Fields, leader: Fields, isDirect: boolean) => readonly StateSeen[];
   /**
    * Where the writes of a leader begin that other leaders lack, in the system's notation. Empty: it has none. Null: not known.
    * It is stored, so it must not change with each write.

@@ -78,7 +78,9 @@ const withStatesBeside = (
     const { node, role, states = [] } = statement;
     const leader = statements.find((each) => each.node === statement.leader);
     const found =
-      role === 'leader' || leader === undefined ? [] : statesBeside(known(node), known(leader.node));
+      role === 'leader' || leader === undefined
+        ? []
+        : statesBeside(known(node), known(leader.node), statement.namedLeader === leader.node);
     const isExplained = found.some(({ state }) => state?.advances === false);
     const own = states.filter(({ state }) => !isExplained || state?.is !== 'symptom');
     return found.length === 0 ? statement : { ...statement, states: [...found, ...own] };

@@ -143,13 +143,14 @@ const status: Rules<StandbyField | 'process' | 'hasReceiver' | 'lostSlots'> = {
 };
 
 /** The status doesn't say which WAL is left, but it shows a slot that has lost some. Its name ends with that of the instance. */
-const besidePrimary: NonNullable<Adapter['statesBeside']> = (own, primary) => {
+const besidePrimary: NonNullable<Adapter['statesBeside']> = (own, primary, isDirect) => {
   const { lostSlots } = primary;
   const name = String(own.memberId).replaceAll(/\W/g, '_');
   const isLost = isStrings(lostSlots) && lostSlots.some((slot) => slot.endsWith(name));
   return statesBeside(
     { ...own, term: own.term ?? primary.term ?? null },
     { ...primary, firstIndex: isLost ? Infinity : null },
+    isDirect,
   );
 };
 

@@ -60,3 +60,16 @@ test('errors lose what changes with each attempt, and a message that no longer h
     [infoMessage, null],
   );
 });
+
+test('a member that has won the election, but takes no writes yet, is the cause', () => {
+  const { said } = lastShown(mongodb, {
+    port: 27_017,
+    endMs: 30_000,
+    killed: { n1: 0 },
+    respond: responding((i, _request, tMs) => ({
+      ...{ setName: 'rs', me: `n${i}`, primary: tMs < 10_000 ? 'n1' : 'n2', hosts: ['n1', 'n2', 'n3'] },
+      ...{ isWritablePrimary: i === 1, secondary: i > 1 },
+    })),
+  });
+  assert.match(said, /^n2 was chosen as the primary.* read the log of n2/);
+});

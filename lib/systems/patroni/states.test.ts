@@ -88,3 +88,25 @@ test('replicas that are only silent aren’t called up and stuck', () => {
     ['verdict.maybe-at-risk', { optimistic: 2, pessimistic: 0 }],
   );
 });
+
+test('a replica that holds the lock, but whose promotion hangs, is the cause', () => {
+  // Patroni 4.1 answered this while `restore_command` hung, with the status 200 once it had the lock.
+  const waiting = { role: 'replica', state: 'running', replication_state: 'in archive recovery' };
+  const after = (endMs: number) =>
+    shown(() => ({}), {
+      members: 2,
+      endMs,
+      killed: { n1: 0 },
+      respond: (member, target, tMs) => {
+        const reply = respondWith(() => waiting)(member, target, tMs);
+        return tMs >= 20_000 && reply !== null ? { ...reply, status: 200 } : reply;
+      },
+    });
+  const [early, late] = [after(25_000), after(35_000)];
+  assert.deepEqual([early.sentence.code, late.sentence.code], ['verdict.no-primary', 'verdict.no-primary']);
+  assert.match(early.said, /^n1 has been down/);
+  assert.match(
+    late.said,
+    /^n2 was chosen as the primary, but its promotion hasn’t finished.* restore_command/,
+  );
+});

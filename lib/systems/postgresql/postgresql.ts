@@ -20,7 +20,9 @@ const NOT_STREAMING = {
 } as const;
 
 /** A server's own status: see `status.ts`. */
-const status: Rules<StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'waitsFor' | WaitingField> = {
+const status: Rules<
+  StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'waitsFor' | 'slot' | 'slots' | WaitingField
+> = {
   denial: { json: 'denial' },
   memberId: { json: 'processId' },
   otherId: { host: { json: 'address' }, port: { json: 'port' } },
@@ -41,6 +43,8 @@ const status: Rules<StandbyField | 'receiver' | 'isSteady' | 'synchronous' | 'wa
   lastIndex: [{ field: 'commitIndex' }, { json: 'received' }],
   firstIndex: { json: 'oldest' },
   promotedAt: { json: 'promotedAt' },
+  slot: { json: 'slot' },
+  slots: { json: 'slots' },
 
   receiver: { json: 'receiver' },
   // A receiver that fails at once starts again every few seconds, and says for a moment that it streams.

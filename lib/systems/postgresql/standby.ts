@@ -23,6 +23,12 @@ const rebuild = (
 });
 const OTHER_TIMELINE = rebuild('state.postgresql.other-timeline', 'next.postgresql.other-timeline');
 const WAL_REMOVED = rebuild('state.postgresql.wal-removed', 'next.postgresql.wal-removed');
+const SLOT_MISSING: ListedState = {
+  is: 'fault',
+  ...STALE,
+  meaning: 'state.postgresql.slot-missing',
+  remedy: 'next.postgresql.slot-missing',
+};
 const REPLAY_STUCK: ListedState = {
   is: 'symptom',
   ...STALE,
@@ -63,7 +69,7 @@ const lsnOf = (position: number): string =>
   `${Math.floor(position / 2 ** 32).toString(16)}/${(position % 2 ** 32).toString(16)}`.toUpperCase();
 
 /** Why the replay of a standby doesn't move. PostgreSQL says that only in its log, so it follows from the positions. */
-export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary): StateSeen[] => {
+export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary, isDirect): StateSeen[] => {
   if (own.isStill !== true || own.isPaused === true || own.isDelaying === true) return [];
   const isStreaming = own.stream === 'streaming';
   const [received, replayed] = [Number(own.lastIndex), Number(own.appliedIndex)];
@@ -73,9 +79,15 @@ export const statesBeside: NonNullable<Adapter['statesBeside']> = (own, primary)
   if (isStreaming) return replayed < Number(primary.commitIndex) ? [{ words: at, state: SILENT_STREAM }] : [];
   // An archive may get the next file only much later.
   if (own.stream === 'no primary_conninfo') return [];
-  if (own.term != null && primary.term != null && own.term !== primary.term)
+  // Whatever keeps a standby from streaming also keeps it on its old timeline. That is the cause only if it is past the fork.
+  const behind = Number(primary.term ?? Number.NaN) - Number(own.term ?? Number.NaN);
+  if (behind < 0 || (behind > 0 && replayed > Number(primary.promotedAt ?? Infinity)))
     return [{ words: `timeline: ${text(own.term)}`, state: OTHER_TIMELINE }];
-  return received < Number(primary.firstIndex ?? 0) ? [{ words: at, state: WAL_REMOVED }] : [];
+  if (received < Number(primary.firstIndex ?? 0)) return [{ words: at, state: WAL_REMOVED }];
+  const [slot, slots] = [text(own.slot), text(primary.slots)?.split(/[( )]/)];
+  return isDirect && slot !== null && slots?.includes(slot) === false
+    ? [{ words: `primary_slot_name: ${slot}`, state: SLOT_MISSING }]
+    : [];
 };
 
 /** Where the timelines have forked. Only the server that was promoted knows, until it restarts. */

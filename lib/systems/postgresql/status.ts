@@ -39,6 +39,7 @@ export const PARTS = {
       )) ORDER BY application_name, client_addr)
     FROM pg_stat_replication
   )`,
+  slots: onPrimary(`ARRAY(SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'physical')`),
   waiting: onPrimary(`(
     SELECT json_build_object('event', wait_event, 'id', concat(pid, ' ', xact_start)) FROM pg_stat_activity
     WHERE wait_event ~* '^(SyncRep|WALSync|WALWrite(Lock)?)$' AND backend_type = 'client backend' ORDER BY xact_start LIMIT 1
@@ -84,6 +85,7 @@ export const statusQuery = (without: readonly Part[]): string => {
     'isReadOnly', CASE WHEN current_setting('default_transaction_read_only')::bool THEN (
       SELECT source IN ('configuration file', 'command line') FROM pg_settings WHERE name = 'default_transaction_read_only'
     ) ELSE false END,
+    'slots', ${of('slots')},
     'waiting', ${of('waiting')}
   ) END,
   'standby', CASE WHEN pg_is_in_recovery() THEN json_build_object(
@@ -91,6 +93,7 @@ export const statusQuery = (without: readonly Part[]): string => {
     'delay', current_setting('recovery_min_apply_delay'),
     'wait', ${of('wait')},
     'hasSource', ${CONNINFO} <> '',
+    'slot', nullif(current_setting('primary_slot_name'), ''),
     'hasArchive', current_setting('restore_command') <> '',
     'host', coalesce(${parameter('host(?:addr)?', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}([^:/?,]+)')),
     'port', coalesce(${parameter('port', CONNINFO)}, substring(${CONNINFO} FROM '${IN_URL}[^:/?,]+:([0-9]+)')),
@@ -122,6 +125,7 @@ const Standby = z.object({
   wait: z.string().nullable(),
   hasSource: z.boolean(),
   hasArchive: z.boolean(),
+  slot: z.string().nullish(),
   host: z.string().nullable(),
   port: z.string().nullable(),
   name: z.string(),
@@ -141,6 +145,7 @@ const Primary = z.object({
   standbyNames: z.string(),
   synchronousCommit: z.string(),
   isReadOnly: z.boolean(),
+  slots: z.array(z.string()).nullish(),
   waiting: z.object({ event: z.string(), id: z.string() }).nullable(),
 });
 const Row = z.object({
@@ -192,7 +197,7 @@ const primaryOf = (
   { wal }: Files,
   refused: readonly Part[],
 ) => {
-  const { standbyNames, synchronousCommit, isReadOnly, waiting } = primary;
+  const { standbyNames, synchronousCommit, isReadOnly, slots, waiting } = primary;
   const position = primary.wal?.position ?? null;
   const needed = /^(?:off|local)$/.test(synchronousCommit) ? 0 : standbysNeeded(standbyNames);
   const confirmers = (senders ?? []).filter(
@@ -210,6 +215,8 @@ const primaryOf = (
     needed: refused.includes('senders') ? null : needed,
     confirmers: confirmers.map(({ name }) => name),
     isReadOnly,
+    // One text, so that having none differs from not being told.
+    slots: slots && `(${slots.join(' ')})`,
     // A long transaction may wait for the disk again and again, but then the position moves.
     waiting: waiting && waitId !== undefined ? { for: waitsFor, id: waitId } : null,
   };
@@ -222,7 +229,7 @@ const standbyOf = (
   refused: readonly Part[],
 ) => {
   const { received = null, replayed = null } = replay ?? {};
-  const { isPaused, delay, wait, hasSource, hasArchive, name, receiver } = standby;
+  const { isPaused, delay, wait, hasSource, hasArchive, slot, name, receiver } = standby;
   const isStreaming = receiver?.status === 'streaming';
   // The last record may have arrived only in part, even from an idle primary.
   const isCaughtUp = isStreaming && /^RecoveryWal(?:Stream|All)$/.test(wait ?? '');
@@ -240,6 +247,7 @@ const standbyOf = (
     isPaused,
     isDelayed: delay !== '0',
     wait,
+    slot,
     name,
   };
 };

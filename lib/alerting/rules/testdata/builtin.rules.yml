@@ -72,7 +72,7 @@ groups:
           summary: The check of {{ $labels.cluster }} needs a working MySQL login.
           description: While this lasts, a failure may go unnoticed.
       - alert: NoLeader
-        expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|holder-stopped|holder-silent|elections-fail|no-lock"}
+        expr: quorate_cluster_has_leader == 0 and on (cluster) quorate_cluster_finding{kind=~"no-primary|quorum-lost|no-leader|several-components|most-replicas-down|management-quorum-lost|no-manager|electing|unpromotable|unpromoted|holder-stopped|holder-silent|elections-fail|no-lock"}
         for: 15s
         labels:
           severity: critical

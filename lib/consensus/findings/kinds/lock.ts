@@ -4,29 +4,22 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import { NO_LEADER } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import type { ReportedFacts } from '../facts.ts';
-import { about, cause } from '../kind.ts';
+import { about, cause, directCause } from '../kind.ts';
 import type { Evidence } from '../kind.ts';
 import { ruleOf } from '../votes.ts';
 import { risky } from '../step.ts';
 
 /** The member that holds the lock, but whose database isn't the primary. */
-const holderOf = (facts: ReportedFacts): NodeId | undefined =>
+export const holderOf = (facts: ReportedFacts): NodeId | undefined =>
   ruleOf(facts).hasAgents && facts.view.leader.state !== 'one'
     ? facts.view.outlook.statedBy.values().find(({ role }) => role === 'candidate')?.node
     : undefined;
 
-/** The holder of the lock, if its database is stopped or silent. */
-export const troubledHolder = (facts: ReportedFacts): { node: NodeId; isStopped: boolean } | null => {
-  const node = holderOf(facts);
-  const state = node === undefined ? null : facts.known?.(node).databaseState;
-  return node === undefined || state == null ? null : { node, isStopped: state === 'stopped' };
-};
-
 const holderThatIs =
   (state: 'stopped' | 'silent') =>
   (facts: ReportedFacts): Evidence | null => {
-    const holder = troubledHolder(facts);
-    return holder?.isStopped === (state === 'stopped') ? about([holder]) : null;
+    const node = holderOf(facts);
+    return node !== undefined && facts.known?.(node).databaseState === state ? about([node]) : null;
   };
 
 /** Whether no member holds the lock. */
@@ -71,6 +64,14 @@ export const LOCK_FAULTS = {
     past: { 'why.unpromotable': 'past.unpromotable' },
     alerts: [NO_LEADER],
     next: () => message('next.former-primary'),
+  }),
+  unpromoted: directCause({
+    meaning: 'For 10 s, a member has held the lock or won the election, but hasn’t become the primary.',
+    find: ({ ownReports = [] }) => about(ownReports.filter(({ isUnpromoted }) => isUnpromoted)),
+    tell: ({ nodes }) => message('why.unpromoted', { nodes }),
+    past: { 'why.unpromoted': 'past.unpromoted' },
+    alerts: [NO_LEADER],
+    next: ({ nodes, system }) => message('next.promotion', { nodes, system }),
   }),
   'holder-stopped': cause({
     meaning: 'The database isn’t running on the member that holds the lock.',

@@ -14,7 +14,7 @@ import { about, impact, unexplained } from '../kind.ts';
 import { areAll, areMostReplicasDown, countsNodes, dataNodes, downReplicas, idleMembers } from '../nodes.ts';
 import { splitStep } from '../one-writer.ts';
 import { hasVotes, lacksVotes, ruleOf } from '../votes.ts';
-import { troubledHolder } from './lock.ts';
+import { holderOf } from './lock.ts';
 import { refusing } from './refusals.ts';
 import { starting } from '../step.ts';
 
@@ -65,9 +65,9 @@ export const OUTAGES = {
     next: ({ name }) => starting(message('next.members', { name })),
   }),
   'no-primary': impact({
-    meaning: 'The database is stopped or silent on the member that holds the leader lock.',
+    meaning: 'The database is stopped, silent or still a replica on the member that holds the leader lock.',
     effect: 'stops-writes',
-    find: reported((facts) => facts.view.leaderless && troubledHolder(facts) !== null),
+    find: reported((facts) => facts.view.leaderless && holderOf(facts) !== undefined),
     say: (_facts, { name }) => worded(message('verdict.no-primary', { name })),
     alerts: [WRITES_FAILING, NO_LEADER],
     ...unexplained('election'),

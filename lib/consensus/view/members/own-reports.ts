@@ -4,6 +4,7 @@ import type { Fields } from '#lib/model/clusters/fields.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
 import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import { statesIn } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -16,6 +17,8 @@ export interface OwnReport {
   readonly lastError: string | null;
   /** It is behind, and its position doesn't move. */
   readonly isStandingStill: boolean;
+  /** It was chosen to lead, and still doesn't. */
+  readonly isUnpromoted?: boolean;
   /** Its counter of refused clients has grown lately. */
   readonly refusesClients: boolean;
   /** Its own count of the members, and ours; null: they agree. */
@@ -25,6 +28,7 @@ export interface OwnReport {
 /** Every election and every restart passes through some states. */
 const PASSING_MS: Ms = 5000;
 const STILL_MS: Ms = 10_000;
+const PROMOTION_MS: Ms = 10_000;
 const REFUSING_MS: Ms = 15_000;
 /** Members and Quorate notice a change of the members at different times. */
 const MISCOUNT_MS: Ms = 30_000;
@@ -81,6 +85,10 @@ export const createOwnReports = () => {
     const refusedAt = refused > (last?.refused ?? refused) ? at : (last?.refusedAt ?? -Infinity);
     remembered.set(node, { since, refused, refusedAt });
     const isBehind = view.members.some((each) => each.node === node && (each.lag ?? 0) > 0);
+    // Beside an agent, a candidate holds the lock. Elsewhere, a member names itself before it takes writes.
+    const isChosen = QUORUM[view.writes.quorum.rule].hasAgents
+      ? stated.role === 'candidate' && fields.databaseState == null
+      : stated.role === 'follower' && stated.leader === node;
     const miscount = miscountOf(view, fields);
     return {
       node,
@@ -92,6 +100,7 @@ export const createOwnReports = () => {
       ),
       lastError: asWords(lastError ?? '') || null,
       isStandingStill: isBehind && hasLasted(`at ${appliedIndex}`, STILL_MS),
+      isUnpromoted: isChosen && view.leader.state !== 'one' && hasLasted('chosen', PROMOTION_MS),
       refusesClients: at - refusedAt < REFUSING_MS,
       miscount: miscount !== null && hasLasted('miscount', MISCOUNT_MS) ? miscount : null,
     };

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { lastShown } from '../testdata/last-shown.ts';
+import { responding } from '../testdata/responses.ts';
+
+import { postgresql } from './postgresql.ts';
+import { statusOf } from './status.ts';
+
+/** What PostgreSQL 15 answered after a switchover, when the old primary came back with a slot that the new one lacked. */
+const FORK = 50_331_808;
+const SERVER = {
+  version: '15.18 (Debian 15.18-0+deb12u1)',
+  port: 5432,
+  primary: null,
+  standby: null,
+  senders: null,
+};
+const FILES = { systemId: '7727376992271706849', wal: { oldest: '0000000000000002', segmentBytes: 2 ** 24 } };
+const PRIMARY = {
+  wal: { position: 50_332_032, walFile: '000000020000000000000003' },
+  standbyNames: '',
+  synchronousCommit: 'on',
+  isReadOnly: false,
+  waiting: null,
+};
+const STANDBY = {
+  isPaused: false,
+  delay: '0',
+  wait: 'RecoveryRetrieveRetryInterval',
+  hasSource: true,
+  slot: 'old_primary',
+  hasArchive: false,
+  port: '5432',
+  name: 'walreceiver',
+  receiver: null,
+};
+
+interface Story {
+  readonly slots?: readonly string[] | null;
+  readonly replayed?: number;
+  /** The standby's source. */
+  readonly host?: string;
+  readonly hasRestarted?: boolean;
+}
+
+const said = ({ slots = [], replayed = FORK, host = '10.77.0.1', hasRestarted = false }: Story): string => {
+  const promotedAt = hasRestarted ? null : FORK;
+  const rows = [
+    { replay: { received: promotedAt, replayed: promotedAt }, primary: { ...PRIMARY, slots } },
+    { replay: { received: 50_331_648, replayed }, standby: { ...STANDBY, host } },
+  ];
+  const respond = responding((i) =>
+    statusOf(
+      { ...SERVER, startedAt: i, address: `10.77.0.${i}`, ...rows[i - 1] },
+      { ...FILES, timeline: 3 - i },
+    ),
+  );
+  return lastShown(postgresql, { port: 5432, members: 2, endMs: 0, respond }).said;
+};
+
+test('a standby whose slot is missing is told to get one, although it is on an old timeline', () => {
+  for (const story of [{}, { slots: ['old_primary_2'] }, { hasRestarted: true }])
+    assert.match(said(story), /^n2 can’t stream.*“primary_slot_name: old_primary.*create the slot/);
+});
+
+test('the timeline is the cause only for a standby that is past the fork', () => {
+  assert.match(said({ replayed: FORK + 120 }), /^n2 is on another timeline.* pg_rewind/);
+  for (const story of [{ slots: ['old_primary'] }, { slots: null }, { host: '10.77.0.9' }])
+    assert.match(said(story), /^n2 isn’t streaming from the primary.* read the log/, JSON.stringify(story));
+});

@@ -1,5 +1,5 @@
 import { CRITICAL_THRESHOLD } from '#lib/model/alerts/rule-annotations.ts';
-import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
+import type { OVERRIDE_SOURCES, RuleOverride } from '#lib/model/alerts/rule-override.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
@@ -45,8 +45,7 @@ export interface RuleDraft {
 
 /** An override that comes from the configuration file, or follows from one of another rule. */
 export interface GivenOverride extends RuleOverride {
-  /** `file`, or the name of that rule. */
-  readonly from: string;
+  readonly from: (typeof OVERRIDE_SOURCES)[number];
   /** The threshold of `LimitApproaching`, for a system's own warning about a limit. */
   readonly timeLeftSeconds?: number | undefined;
 }

@@ -5,6 +5,15 @@ import { waitMs } from './wait.ts';
 
 export const MAX_OVERRIDES = 100;
 
+/** Where an override that isn't a rule's own comes from: the configuration file, or a rule that it follows. */
+export const OVERRIDE_SOURCES = [
+  'file',
+  'NodeDown',
+  'LimitNearlyReached',
+  'LimitApproaching',
+  'DataLost',
+] as const;
+
 /** Changes to a built-in rule. What is absent follows the rule, also when an upgrade changes that. */
 export const RuleOverrideSchema = z.strictObject({
   /** The clusters or jobs that it applies to. Absent: all. */

@@ -1,7 +1,12 @@
 import { z } from 'zod';
 
 import { instant, LineSchema, NameSchema, TextSchema } from '#lib/http/schema.ts';
-import { MAX_OVERRIDES, RuleOverrideSchema, WrittenOverrideSchema } from '#lib/model/alerts/rule-override.ts';
+import {
+  MAX_OVERRIDES,
+  OVERRIDE_SOURCES,
+  RuleOverrideSchema,
+  WrittenOverrideSchema,
+} from '#lib/model/alerts/rule-override.ts';
 import { waitMs } from '#lib/model/alerts/wait.ts';
 import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 
@@ -99,7 +104,9 @@ export const RuleSchema = RuleDraftSchema.extend({
       /** Unless an override gives a severity, it is a warning for a member of a cluster that has others. */
       isWarningAmongPeers: z.literal(true).optional(),
       /** Overrides from the configuration file, and those that follow from the rule that `from` names. */
-      given: z.array(RuleOverrideSchema.extend({ from: z.string(), timeLeftSeconds: z.number().optional() })),
+      given: z.array(
+        RuleOverrideSchema.extend({ from: z.enum(OVERRIDE_SOURCES), timeLeftSeconds: z.number().optional() }),
+      ),
     })
     .optional(),
 });

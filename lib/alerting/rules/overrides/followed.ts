@@ -9,7 +9,7 @@ import { thresholdOf } from './threshold.ts';
 
 const [NEAR, APPROACHING] = LIMIT_WARNINGS;
 
-/** What a rule takes from each override of others, by their names. Later ones win. */
+/** What a rule takes from each override of others, by their names. They apply in the order of `OVERRIDE_SOURCES`. */
 type Followed = Readonly<Record<string, (override: RuleOverride) => Omit<GivenOverride, 'from'>>>;
 
 /** The built-in rules whose overrides also apply to this one. */

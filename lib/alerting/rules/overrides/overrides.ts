@@ -1,5 +1,6 @@
 import { descriptionOf } from '#lib/model/alerts/builtin-rule.ts';
 import { RECEIVER_LABEL } from '#lib/model/alerts/receiver-label.ts';
+import { OVERRIDE_SOURCES } from '#lib/model/alerts/rule-override.ts';
 import type { RuleOverride } from '#lib/model/alerts/rule-override.ts';
 
 import { BUILTIN_RULES, DECLARED_RULES } from '../builtin-rules.ts';
@@ -76,15 +77,19 @@ export const givenOverridesOf = (
     Object.entries(override).filter(([key, value]) => key !== 'clusters' && value !== undefined);
   // What it has itself for all clusters also outranks what it would follow for one of them.
   const own = new Map(all(rule.name).flatMap((each) => (each.clusters === undefined ? changesOf(each) : [])));
-  const followed = Object.entries(followedBy(rule)).flatMap(([from, take]) =>
+  const takes = followedBy(rule);
+  const followed = OVERRIDE_SOURCES.flatMap((from) =>
     all(from).flatMap((override): GivenOverride[] => {
-      const changes = changesOf(take(override)).filter(([key]) => !own.has(key));
+      const changes = changesOf(takes[from]?.(override) ?? {}).filter(([key]) => !own.has(key));
       return changes.length === 0
         ? []
         : [{ ...Object.fromEntries(changes), clusters: override.clusters, from }];
     }),
   );
-  return [...followed, ...inFile(rule.name).map((override) => ({ ...override, from: 'file' }))];
+  return [
+    ...followed,
+    ...inFile(rule.name).map((override): GivenOverride => ({ ...override, from: 'file' })),
+  ];
 };
 
 /** A built-in rule as it acts on clusters without overrides of their own. */

@@ -208,7 +208,9 @@ test('a node in maintenance is no failure on any page, now or in the past', asyn
 
   await open(page, '/');
   await expect(page.getByTestId('margin-orders')).toHaveText('0');
-  await expect(page.locator('[data-total="maintenance"]')).toContainText('1');
+  // One cluster, and one node.
+  await expect(page.locator('[data-total="maintenance"]')).toContainText(['1', '1']);
+  await expect(page.locator('tr[data-cluster="orders"]')).toContainText('maintenance');
   await expect(page.locator('[data-member="orders-3"]')).toContainText('maintenance');
   await expect(page.locator('[data-word="maintenance"]').first()).toBeAttached();
   await checkLooks(page, 'overview');

@@ -18,6 +18,7 @@ import { SiteItems } from '#components/sites/site-items.tsx';
 import { SiteSection } from '#components/sites/site-section.tsx';
 import { SiteTable } from '#components/sites/site-table.tsx';
 import { useSites } from '#components/sites/use-sites.ts';
+import { isCheck } from '#lib/status/summaries/clusters.ts';
 
 type Own = Pick<React.ComponentProps<typeof Verdict>, 'clusters' | 'services'>;
 
@@ -99,7 +100,9 @@ export const HubOverview = ({ children, ...own }: Own & { children: React.ReactN
         {isPast && <Verdict {...own} />}
         {!isPast &&
           (isLoading ? <div className="skeleton h-16 grow" /> : <HubVerdict data={data} {...own} />)}
-        {(isPast || data !== undefined) && <Totals clusters={own.clusters} ofSites={data?.counts} />}
+        {(isPast || data !== undefined) && (
+          <Totals clusters={own.clusters.filter((each) => !isCheck(each))} ofSites={data?.counts} />
+        )}
         {own.clusters.length > 0 && (
           <span className="wide">
             <EmbedButton panel="overview" />

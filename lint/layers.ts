@@ -47,6 +47,7 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
     sites suspicion fleet services overview traces settings checks rules start maintenance fleet-grid
     hosts node topology cluster embed frame pages
   `),
+  'lib/diagnosis': names('inference troubles explain summary incidents'),
   'lib/detection': names(
     'suspicion conditions self nodes from-series series clusters hosts config service api',
   ),
@@ -67,7 +68,7 @@ const BROWSER = ['{model,messages,view}/**', '**/api/schema.ts', '{http,status}/
 const DRAWN = [
   'consensus/history/{role-history,successions}.ts',
   'dashboards/*.ts',
-  'diagnosis/{incidents/places,incident-events}.ts',
+  'diagnosis/{troubles/places,incident-events}.ts',
   'status/summaries/*.ts',
 ];
 

@@ -76,12 +76,17 @@ test('the title of an event counts the nodes beyond three, and its detail has th
   assert.equal(monitor.state.projection().clusters.get('kv')?.diagnosis?.nodes.length, 4);
 });
 
-test('reports a slow member of a healthy cluster, but none if all members are slow', () => {
-  const { said } = saidOf({ rttMs: (node, now) => (node === 'kv-3' && isBroken(now) ? 250 : 2) });
-  assert.equal(said.length, 2, said.join('\n'));
-  assert.match(said[0] ?? '', /^diagnosis.changed kv-3 has been slow since /);
-  assert.match(said[1] ?? '', /^diagnosis.ended /);
-  assert.deepEqual(saidOf({ rttMs: (_node, now) => (isBroken(now) ? 250 : 2) }).said, []);
+test('a member is slow for the diagnosis when it is for the failure detector', () => {
+  const slowBy = (ms: number) =>
+    saidOf({ rttMs: (node, now) => (node === 'kv-3' && now >= BROKEN_MS ? ms : 2) });
+  for (const [ms, isSlow] of [
+    [200, false],
+    [400, true],
+  ] as const) {
+    const { said, monitor } = slowBy(ms);
+    assert.equal(monitor.state.projection().nodes.get('kv-3')?.flags.includes('degraded'), isSlow);
+    assert.equal(/kv-3 has been slow since /.test(said.join()), isSlow);
+  }
 });
 
 test('doesn’t repeat that members reject its checks if the verdict says so', () => {
@@ -118,7 +123,7 @@ test('a log line that arrives after the diagnosis is added to its evidence, once
 
 test('what logs and requests say is never a cause by itself', () => {
   const { said } = saidOf(
-    { rttMs: (node, now) => (node === 'kv-2' && isBroken(now) ? 250 : 2) },
+    { rttMs: (node, now) => (node === 'kv-2' && now >= BROKEN_MS ? 400 : 2) },
     (monitor, { mono, wall }) => {
       if (mono % 5000 !== 0) return;
       monitor.report([
@@ -148,5 +153,5 @@ test('what logs and requests say is never a cause by itself', () => {
     said.filter((each) => each.includes('kv-3')),
     [],
   );
-  assert.equal(said.length, 2, 'the slow member is still found');
+  assert.equal(said.length, 1, 'the slow member is still found');
 });

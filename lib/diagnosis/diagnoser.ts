@@ -1,40 +1,35 @@
-import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import { clocksOf } from '#lib/detection/nodes/clocks.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
-import type { ClusterStatus, DiagnosisStatus, Projection } from '#lib/events/projection.ts';
+import type { ClusterStatus, DiagnosisStatus, Inference, Projection } from '#lib/events/projection.ts';
 import { effectOf } from '#lib/model/clusters/finding.ts';
-import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import { isOwn } from './cause.ts';
-import type { Cause, CauseKind } from './cause.ts';
-import type { Atom } from './evidence.ts';
-import { diagnose } from './diagnose.ts';
-import type { Diagnosis, Ended } from './diagnose.ts';
-import { isGuess, isOutdated, withFailingChecks } from './failing-checks.ts';
-import { gather, scopeOf } from './gather.ts';
-import { correctionOf, headlineOf } from './headline.ts';
-import type { HeadlineInput } from './headline.ts';
-import { observationsOf } from './monitored.ts';
-import { NO_MEMORY, observe } from './observe.ts';
-import type { Memory } from './observe.ts';
-import { hasQuietTrouble } from './quiet-trouble.ts';
-import { rank } from './ranking.ts';
-import type { Ranking } from './ranking.ts';
-import type { Snapshot } from './snapshot.ts';
+import { isUntold } from './inference/cause.ts';
+import type { Atom } from './inference/evidence.ts';
+import { diagnose } from './inference/diagnose.ts';
+import type { Diagnosis, Ended } from './inference/diagnose.ts';
+import { named, subjectsIn } from './explain/account.ts';
+import { gather, isSkewed, scopeOf } from './inference/gather.ts';
+import { correctionOf, inferencesOf } from './inference/sentences.ts';
+import type { Wording } from './inference/sentences.ts';
+import { observationsOf } from './inference/monitored.ts';
+import { NO_MEMORY, observe } from './inference/observe.ts';
+import type { Memory, Observation } from './inference/observe.ts';
+import { rank } from './inference/ranking.ts';
+import type { Ranking } from './inference/ranking.ts';
+import { isLooping, isRefuted } from './inference/refuted.ts';
 import { shortened } from './summary/sentences.ts';
-import { isPhaseOfLoop, withUnstableNodes } from './unstable.ts';
-import { witnessedSnapshots } from './witnessed.ts';
+import { witnessedSnapshots } from './inference/witnessed.ts';
 
 /** Evaluation interval. A cause is reported once two consecutive evaluations find it. */
 const EVERY_MS = 2000;
 /**
- * Members diagnosed per evaluation, so that the thread that receives heartbeats isn't blocked. Larger groups aren't
- * diagnosed: their incidents report a shared host, rack or zone instead.
+ * The search for causes grows faster than a group, and shares its thread with the heartbeats. Larger groups are explained by
+ * their verdicts and the probes of their nodes.
  */
 export const MAX_MEMBERS = 60;
 
@@ -51,18 +46,8 @@ interface Patient {
 }
 
 /** Diagnoses that differ only in confidence have the same key. */
-const keyOf = ({ news, next }: DiagnosisStatus): string =>
-  JSON.stringify([news, next], (name, value: unknown) => (name === 'share' ? null : value));
-
-/** Causes that can leave a cluster healthy, so that they are reported even then. */
-const QUIET: readonly CauseKind[] = ['clock-skew', 'slow', 'restart', 'certificate', 'disk-full', 'errors'];
-
-/** Causes that silence a node for everyone, including its peers. */
-const SILENCING: readonly CauseKind[] = ['frozen', 'host-gone', 'cut-off'];
-
-/** Nobody needs to be told why nodes in maintenance are away. */
-const isPlanned = ({ subjects }: Cause, nodes: Projection['nodes']): boolean =>
-  subjects.length > 0 && subjects.every((node) => isMaintained(nodes.get(node)));
+const keyOf = ({ findings }: DiagnosisStatus): string =>
+  JSON.stringify(findings, (name, value: unknown) => (name === 'share' ? null : value));
 
 /** A new process may only show in an endpoint that is read rarely. */
 const REPAIR_MS = 30_000;
@@ -72,63 +57,37 @@ const isRepair = ({ cause, since }: Diagnosis[number], { faultyAt }: Patient): b
   cause.kind === 'restart' &&
   cause.subjects.every((node) => since - (faultyAt.get(node) ?? -Infinity) < REPAIR_MS);
 
-/**
- * The findings to report. A node that a peer still hears from is neither frozen nor down: the fault lies between it
- * and the monitor.
- */
-const reportable = (
-  { diagnosis }: Patient,
-  { nodes }: Snapshot,
-  statuses: Projection['nodes'],
-): Diagnosis => {
-  const heard = new Set(nodes.flatMap(({ peers }) => peers.flatMap(({ id, up }) => (up === true ? id : []))));
-  // One cause is likelier than several frozen processes, but a host that takes connections is neither gone nor cut off.
-  const isRefuted = ({ kind, subjects }: Cause): boolean =>
-    (kind === 'host-gone' || kind === 'cut-off') &&
-    nodes.some(({ id, accepts }) => accepts === true && subjects.includes(id));
-  return diagnosis.filter(
-    ({ isConfirmed, isMissing, cause }) =>
-      isConfirmed &&
-      !isMissing &&
-      !isGuess(cause, statuses) &&
-      !isOutdated(cause, statuses) &&
-      !isRefuted(cause) &&
-      !isPlanned(cause, statuses) &&
-      !isOwn(cause.kind) &&
-      !(
-        SILENCING.includes(cause.kind) &&
-        cause.subjects.some((node) => heard.has(node) || statuses.get(node)?.flags.includes('withheld'))
-      ),
-  );
+/** The nodes that keep failing and coming back, unless they have another cause. */
+const loopsIn = (
+  { members, since, diagnosis }: ClusterStatus,
+  nodes: Projection['nodes'],
+  explained: ReadonlySet<NodeId>,
+  now: Ms,
+): Inference[] => {
+  const looping = members
+    .map(({ node }) => nodes.get(node))
+    .filter((node) => isLooping(node, now))
+    .filter(({ id }) => !explained.has(id));
+  if (looping.length === 0) return [];
+  return [
+    {
+      kind: 'unstable',
+      subjects: looping.map(({ id }) => id),
+      since: diagnosis?.since ?? since,
+      why: [message('cause.unstable', named(looping))],
+      next: message('next.logs', named(looping)),
+      does: 'look',
+      isQuiet: false,
+    },
+  ];
 };
 
-const statusOf = (
-  diagnosis: Diagnosis,
-  snapshots: readonly Snapshot[],
-  cluster: ClusterStatus,
-  statuses: Projection['nodes'],
-): DiagnosisStatus | null => {
-  if (diagnosis.length === 0) return null;
+const statusOf = (findings: readonly Inference[]): DiagnosisStatus => ({
+  since: Math.min(...findings.map(({ since }) => since)),
   // A restarted node is up. If it fails again, this diagnosis doesn't explain it.
-  const failed = diagnosis.filter(({ cause }) => cause.kind !== 'restart');
-  const nodes = [...new Set(failed.flatMap(({ cause }) => [...cause.subjects, ...cause.others]))];
-  const { news, next, restarts } = headlineOf({
-    diagnosis,
-    scope: scopeOf(snapshots),
-    cluster: cluster.name,
-    nameOf: (node) => statuses.get(node)?.name ?? node,
-    isSplit: hasFinding(cluster, 'split'),
-    isObserved: nodes.length > 0 && nodes.every((node) => statuses.get(node)?.failure?.kind === 'answer'),
-  });
-  const withPlace = failed
-    .filter(({ cause }) => cause.kind === 'zone-outage')
-    .flatMap(({ cause }) => cause.subjects);
-  const since = Math.min(...diagnosis.map((each) => each.since));
-  const isQuiet = diagnosis.every(({ cause }) => QUIET.includes(cause.kind));
-  return news.length === 0
-    ? null
-    : { since, nodes, news, next, isQuiet, restarts, ...(withPlace.length > 0 && { withPlace }) };
-};
+  nodes: [...subjectsIn(findings.filter(({ kind }) => kind !== 'restart'))],
+  findings,
+});
 
 const json = (value: unknown): JsonObject => JSON.parse(JSON.stringify(value)) as JsonObject; // JSON values only
 
@@ -158,7 +117,7 @@ const quotedIn = (atoms: readonly Atom[]): Set<string> =>
   );
 
 /** The log line or failed request that supports the diagnosis most; null: none does. */
-const strongestQuote = (ranking: Ranking | null, nameOf: HeadlineInput['nameOf']): Text | null => {
+const strongestQuote = (ranking: Ranking | null, nameOf: Wording['nameOf']): Text | null => {
   const found = ranking?.evidence.find(({ atom, db }) => atom.quote !== undefined && (db[0] ?? 0) > 0);
   if (found === undefined) return null;
   const { kind, value, subject, observer, quote = '' } = found.atom;
@@ -172,12 +131,8 @@ const strongestQuote = (ranking: Ranking | null, nameOf: HeadlineInput['nameOf']
 export const createDiagnoser = (state: MonitorState) => {
   const patients = new Map<ClusterId, Patient>();
   let evaluatedAt: Ms | null = null;
-  /** Where the next evaluation starts if this one ran out of budget. */
-  let firstId: ClusterId | null = null;
-
-  /** The clusters that are left in this round, and how many members it has wanted to diagnose. */
+  /** The clusters that are left in this round. */
   let waiting: ClusterId[] = [];
-  let members = 0;
   /** The evaluations at which clusters were found well. They are observed again after their next one. */
   const wellAsOf = new WeakSet<object>();
   let clockOf: ReturnType<typeof clocksOf> | undefined;
@@ -186,10 +141,7 @@ export const createDiagnoser = (state: MonitorState) => {
       plan.members.length <= MAX_MEMBERS ? plan.id : [],
     );
     for (const gone of new Set(patients.keys()).difference(new Set(ids))) patients.delete(gone);
-    const start = Math.max(0, ids.indexOf(firstId ?? ''));
-    waiting = [...ids.slice(start), ...ids.slice(0, start)];
-    firstId = null;
-    members = 0;
+    waiting = ids;
     clockOf = undefined;
   };
 
@@ -203,12 +155,8 @@ export const createDiagnoser = (state: MonitorState) => {
     );
     return correction === undefined ? draft : { ...draft, detail: { ...draft.detail, variant: 'corrected' } };
   };
-  /** @param isAffordable whether the budget allows a search for causes; the observation is recorded either way */
-  const diagnoseCluster = (
-    observation: ReturnType<typeof observationsOf>[number],
-    isAffordable: boolean,
-    at: Instant,
-  ): readonly EventDraft[] => {
+  /** @param isWell whether there is no cause to search for; the observation is recorded either way */
+  const diagnoseCluster = (observation: Observation, isWell: boolean, at: Instant): readonly EventDraft[] => {
     const cluster = state.projection().clusters.get(observation.id);
     if (cluster === undefined) return [];
     const patient = patients.get(cluster.id) ?? {
@@ -221,7 +169,7 @@ export const createDiagnoser = (state: MonitorState) => {
     patients.set(cluster.id, patient);
     const { memory, snapshot } = observe(patient.memory, observation, at.wall);
     patient.memory = memory;
-    if (!isAffordable) return [];
+    if (isWell) return [];
     const snapshots = [snapshot, ...witnessedSnapshots(state, snapshot, at.mono)];
     const { diagnosis, ended } = diagnose(patient.diagnosis, snapshots, at.wall);
     patient.diagnosis = diagnosis;
@@ -232,15 +180,23 @@ export const createDiagnoser = (state: MonitorState) => {
     const isUnreadable = effectOf(cluster) === 'hides';
     for (const node of patient.faultyAt.keys()) if (!nodes.has(node)) patient.faultyAt.delete(node);
     for (const node of before?.nodes ?? []) patient.faultyAt.set(node, at.wall);
-    const findings = reportable(patient, snapshot, nodes)
-      .filter((finding) => !isRepair(finding, patient))
-      .filter(
-        ({ cause }) => !isPhaseOfLoop(cause, nodes, at.wall) && !(isUnreadable && cause.kind === 'rejected'),
+    const findings = diagnosis.filter((finding) => {
+      const { cause, isConfirmed, isMissing } = finding;
+      const isTold = isUntold(cause.kind) || (isUnreadable && cause.kind === 'rejected');
+      return (
+        isConfirmed &&
+        !isMissing &&
+        !isTold &&
+        !isRefuted(cause, nodes, snapshot, at.wall) &&
+        !isRepair(finding, patient)
       );
-    const found = withUnstableNodes(statusOf(findings, snapshots, cluster, nodes), cluster, nodes, at.wall);
-    const now = withFailingChecks(found, cluster, nodes);
-    const [first] = now?.news ?? [];
-    if (now === null || first === undefined) {
+    });
+    const isObserved = (node: NodeId): boolean => nodes.get(node)?.failure?.kind === 'answer';
+    const isHeard = (node: NodeId): boolean => nodes.get(node)?.flags.includes('withheld') === true;
+    const inferred = inferencesOf(findings, { scope: scopeOf(snapshots), nameOf, isObserved, isHeard });
+    const all = [...inferred, ...loopsIn(cluster, nodes, new Set(statusOf(inferred).nodes), at.wall)];
+    const [now, first] = [statusOf(all), all[0]?.why[0]];
+    if (first === undefined) {
       // Keep the reported diagnosis while another cause awaits confirmation.
       const isOpen = diagnosis.some(({ isConfirmed }) => !isConfirmed);
       if (!patient.isReported || isOpen) return [];
@@ -290,12 +246,10 @@ export const createDiagnoser = (state: MonitorState) => {
           cluster.diagnosis === undefined &&
           patient?.diagnosis.length === 0 &&
           !patient.isReported &&
-          !hasQuietTrouble(observation);
+          !nodes.some(({ measures }) => isSkewed(measures));
         const outlook = state.groups.get(id)?.outlook();
-        if (!isWell) members += nodes.length;
-        else if (outlook != null) wellAsOf.add(outlook);
-        if (members > MAX_MEMBERS) firstId ??= id;
-        return diagnoseCluster(observation, !isWell && members <= MAX_MEMBERS, at);
+        if (isWell && outlook != null) wellAsOf.add(outlook);
+        return diagnoseCluster(observation, isWell, at);
       });
     },
   };

@@ -60,21 +60,32 @@ export const QuorumSchema = z.object({
 });
 export type QuorumStatus = Frozen<z.infer<typeof QuorumSchema>>;
 
-/**
- * What is wrong with a cluster: what broke, since when and why, and what to do. Each sentence stands on its own.
- * The impact on the cluster isn't included, since it is always derived from the current state.
- */
+/** A finding of the diagnosis. Each sentence stands on its own. */
+const InferenceSchema = z.object({
+  kind: z.string(),
+  subjects: z.array(z.string()),
+  since: z.number(),
+  why: z.array(StoredTextSchema),
+  next: StoredTextSchema.nullable(),
+  /** What `next` does to its subjects. */
+  does: z.enum(['look', 'start', 'restart']),
+  /** Whether a cluster can have it and still be healthy. */
+  isQuiet: z.boolean(),
+  /** It is true of its subjects only together, like a partition. */
+  isJoint: z.literal(true).optional(),
+});
+export type Inference = Frozen<z.infer<typeof InferenceSchema>>;
+
+/** What the diagnosis has inferred about a cluster. */
 export const DiagnosisStatusSchema = z.object({
   since: z.number(),
   /** The nodes it is about. The diagnosis is dropped when one of them is heard from again. */
   nodes: z.array(z.string()),
-  news: z.array(StoredTextSchema),
-  next: StoredTextSchema.nullable(),
-  /** The nodes that `next` advises to restart. */
+  findings: z.array(InferenceSchema).optional(),
+  // Older logs have these in the place of `findings`.
+  news: z.array(StoredTextSchema).optional(),
+  next: StoredTextSchema.nullable().optional(),
   restarts: z.array(z.string()).optional(),
-  /** The nodes that have failed with their whole rack or zone. */
-  withPlace: z.array(z.string()).optional(),
-  /** Whether a cluster can have these problems and still be healthy. */
   isQuiet: z.boolean().optional(),
 });
 export type DiagnosisStatus = Frozen<z.infer<typeof DiagnosisStatusSchema>>;
@@ -91,7 +102,9 @@ export const FindingSchema = z.object({
   dependency: z.string().optional(),
   isPlanned: z.literal(true).optional(),
   extendedAt: z.number().optional(),
+  isRemark: z.literal(true).optional(),
   isEarlier: z.literal(true).optional(),
+  why: StoredTextSchema.optional(),
   command: z.string().optional(),
   state: z
     .object({ meaning: z.string(), remedy: z.string().optional(), remedyStops: z.literal(true).optional() })

@@ -41,7 +41,14 @@ export const setBack = (at: Ms, backMs: Ms) => {
       why: cluster.why && text(cluster.why),
       leader: cluster.leader && since(cluster.leader),
       ...(findings && { findings: findings.map((finding) => times(finding, 'since', 'extendedAt')) }),
-      ...(diagnosis && { diagnosis: told(diagnosis) }),
+      ...(diagnosis && {
+        diagnosis: {
+          ...since(diagnosis),
+          ...(diagnosis.findings && {
+            findings: diagnosis.findings.map((each) => ({ ...since(each), why: each.why.map(text) })),
+          }),
+        },
+      }),
     }),
     alert: ({ held, acknowledgement: given, ...alert }: AlertStatus): AlertStatus => ({
       ...times(alert, 'since', 'firedAt', 'keptSince'),

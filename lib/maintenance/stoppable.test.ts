@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { KINDS } from '#lib/consensus/findings/registry.ts';
 import { nextStepFor, stepOf } from '#lib/consensus/findings/stored.ts';
-import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster-summary.ts';
-import { nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
+import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
+import { nodeCause } from '#lib/diagnosis/explain/node-cause.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { galera } from '#lib/systems/galera/galera.ts';
 import { simulate } from '#lib/systems/testdata/simulate.ts';
@@ -55,7 +55,6 @@ const adviceFor = ({ slow = [], frozen = [], killed = [] }: Record<string, strin
       const nodeOf = (id: string) => nodes.get(id) ?? assert.fail();
       const steps = [
         clusterSummary(cluster, nodeOf),
-        currentDiagnosis(cluster, nodeOf),
         ...[...frozen, ...killed].map((id) => nodeCause(nodeOf(id), [cluster])),
       ].flatMap((each) => (each?.next ? renderText(each.next, 'en') : []));
       last = {
@@ -91,11 +90,11 @@ test('one such member may stop, unless another one is in maintenance', () => {
 test('a frozen member is restarted only if the others can do without it', () => {
   const one = adviceFor({ frozen: ['n3'] });
   assert.equal(one.answer, 'yes');
-  assert.equal(one.steps.length, 3);
+  assert.equal(one.steps.length, 2);
   for (const step of one.steps) assert.match(step, /^Next: restart n3/);
   const two = adviceFor({ frozen: ['n2', 'n3'] });
   assert.equal(two.answer, 'no');
-  assert.equal(two.steps.length, 4);
+  assert.equal(two.steps.length, 3);
   for (const step of two.steps) assert.doesNotMatch(step, STOPS);
 });
 

@@ -1,3 +1,4 @@
+import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { LIMIT_ALERTS } from '#lib/alerting/rules/builtin-rules.ts';
 import type { AlertStatus, Projection } from '#lib/events/projection.ts';
@@ -13,6 +14,7 @@ import { parsePromql } from '#lib/query/promql/promql.ts';
 import type { VectorSample } from '#lib/query/promql/value.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
+import { holdsData } from './data-mounts.ts';
 import { withoutExcess } from './excess.ts';
 import type { Excess } from './excess.ts';
 import { BURST_SHARE, NEAR_SHARE } from './forecast.ts';
@@ -233,18 +235,32 @@ export const createLimits = (samples: Samples) => {
       return mounts.some((mount) => mount.labels.instance !== labels.instance) ? 'other-hosts' : 'own';
     },
     /** The limits that would explain the failure of a node. */
-    reached: (now: Ms): ReachedLimit[] =>
-      [...known.values()].flatMap(({ reading: { key, source, labels }, reachedAt, nodes, holder }) => {
+    reached: (topology: Topology, now: Ms): ReachedLimit[] => {
+      const byPlace = Map.groupBy(
+        known.values().map(({ reading }) => reading),
+        ({ labels }) => `${labels.instance} ${labels.resource}`,
+      );
+      return [...known.values()].flatMap(({ reading, reachedAt, nodes, holder }) => {
+        const { key, source, labels } = reading;
         const { resource, part = '' } = labels;
         if (reachedAt === null || !tracked.has(key) || RESOURCES[resource].breaksMember !== true) return [];
         if (source.of === 'host' && now - reachedAt > RECENT_MS) return [];
+        const isOwn = (node: string): boolean =>
+          source.of !== 'host' ||
+          holdsData(
+            reading,
+            byPlace.get(`${labels.instance} ${resource}`) ?? [],
+            nodeClusters(topology, { node }).flatMap((id) => topology.clusters.get(id)?.system ?? []),
+          );
         return nodes.map((node) => ({
           node,
           resource,
           part,
           ...(holder?.node === node && { holder: { kind: holder.kind, name: holder.name } }),
+          ...(!isOwn(node) && { isCoincident: true }),
         }));
-      }),
+      });
+    },
   };
 };
 

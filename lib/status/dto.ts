@@ -4,9 +4,12 @@ import { cutOffIn, sidesOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import type { LiveCluster, LiveNode, NodeDetail, ProbeRecord } from '#lib/detection/live.ts';
-import { clusterSummary, currentDiagnosis } from '#lib/diagnosis/summary/cluster-summary.ts';
+import { explain } from '#lib/diagnosis/explain/explain.ts';
+import type { Explanation } from '#lib/diagnosis/explain/explain.ts';
+import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
+import { shortened } from '#lib/diagnosis/summary/sentences.ts';
 import { summaryDto } from '#lib/events/api/dto.ts';
-import type { DiagnosisStatus, NodeStatus } from '#lib/events/projection.ts';
+import type { NodeStatus } from '#lib/events/projection.ts';
 import { currentTitles, iso, isoOrNull, textDto, textOrNull, visibleOrNull } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { message } from '#lib/messages/message.ts';
@@ -124,14 +127,14 @@ const stateOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): NodeState =>
 const maintenanceOf = (id: NodeId, { nodes }: Pick<State, 'nodes'>): { isMaintained?: true } =>
   isMaintained(nodes.get(id)?.status) ? { isMaintained: true } : {};
 
-const diagnosisDto = (diagnosis: DiagnosisStatus | null, lang: Lang): ClusterRowDto['verdict']['diagnosis'] =>
-  diagnosis === null
+const diagnosisDto = ({ diagnosed, next }: Explanation, lang: Lang): ClusterRowDto['verdict']['diagnosis'] =>
+  diagnosed.length === 0
     ? null
     : {
-        since: iso(diagnosis.since),
-        news: diagnosis.news.map((text) => textDto(text, lang)),
-        next: textOrNull(diagnosis.next, lang),
-        isQuiet: diagnosis.isQuiet === true,
+        since: iso(Math.min(...diagnosed.map(({ since }) => since))),
+        news: diagnosed.flatMap(({ why }) => why.map((text) => textDto(shortened(text), lang))),
+        next: textOrNull(next && shortened(next), lang),
+        isQuiet: diagnosed.every(({ isQuiet }) => isQuiet === true),
       };
 
 export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
@@ -139,6 +142,7 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
   const { at, places, strips } = shown;
   const nodeOf: NodeLookup = (id) => shown.nodes.get(id)?.status;
   const cutOff = cutOffIn(status, (node) => stateOf(node, shown));
+  const explanation = explain(status, nodeOf);
   const members = membersOf(cluster, shown);
   const { basis, writeMs = basis?.kind === 'written' ? (basis.durationMs ?? 0) : undefined } = cluster;
   const hasWrites = status.quorum !== null || status.leader !== null || writeMs !== undefined;
@@ -156,18 +160,25 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
     ...(status.dependsOn && { dependsOn: [...status.dependsOn] }),
     verdict: {
       level: status.level,
-      summary: summaryDto(clusterSummary(status, nodeOf), lang),
+      summary: summaryDto(clusterSummary(status, nodeOf, explanation), lang),
       sentence: textDto(status.sentence, lang),
       headline: textDto(headlineOf(status), lang),
       detail: textOrNull(detailOf(status), lang),
       why: textOrNull(status.why, lang),
       since: iso(status.since),
-      diagnosis: diagnosisDto(currentDiagnosis(status, nodeOf), lang),
+      diagnosis: diagnosisDto(explanation, lang),
       ...(status.findings === undefined
         ? {}
         : {
             findings: status.findings.map(
-              ({ extendedAt: _extendedAt, state: _state, limit: _limit, pods: _pods, ...each }) => ({
+              ({
+                why: _why,
+                extendedAt: _extendedAt,
+                state: _state,
+                limit: _limit,
+                pods: _pods,
+                ...each
+              }) => ({
                 ...each,
                 subjects: [...each.subjects],
                 since: iso(each.since),

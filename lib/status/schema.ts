@@ -148,7 +148,7 @@ export const ClusterRowSchema = z.object({
     /** What the verdict follows from, the deciding one first. Absent for times that an earlier release recorded. */
     findings: z
       .array(
-        FindingSchema.omit({ extendedAt: true, state: true, limit: true, pods: true }).extend({
+        FindingSchema.omit({ why: true, extendedAt: true, state: true, limit: true, pods: true }).extend({
           since: instant,
         }),
       )

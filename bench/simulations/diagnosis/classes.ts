@@ -1,5 +1,5 @@
-import { keyOf } from '#lib/diagnosis/cause.ts';
-import type { Cause } from '#lib/diagnosis/cause.ts';
+import { keyOf } from '#lib/diagnosis/inference/cause.ts';
+import type { Cause } from '#lib/diagnosis/inference/cause.ts';
 
 import type { Monitor } from './monitor.ts';
 

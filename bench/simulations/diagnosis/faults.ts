@@ -1,6 +1,6 @@
 import type { Random } from '#bench/harness/random.ts';
-import { causeOf, partitionOf } from '#lib/diagnosis/cause.ts';
-import type { Cause, CauseKind } from '#lib/diagnosis/cause.ts';
+import { causeOf, partitionOf } from '#lib/diagnosis/inference/cause.ts';
+import type { Cause, CauseKind } from '#lib/diagnosis/inference/cause.ts';
 
 import { restart } from './cluster.ts';
 import type { Cluster, Process } from './cluster.ts';

@@ -1,5 +1,5 @@
-import { keyOf } from '#lib/diagnosis/cause.ts';
-import { explain } from '#lib/diagnosis/explain.ts';
+import { keyOf } from '#lib/diagnosis/inference/cause.ts';
+import { infer } from '#lib/diagnosis/inference/infer.ts';
 import { Evidence } from '#lib/diagnosis/testdata/evidence.ts';
 
 import { FAULTS } from './faults.ts';
@@ -116,7 +116,7 @@ let slowest = 0;
 for (const [name, { atoms }] of Object.entries(large)) {
   const spent = Array.from({ length: 30 }, () => {
     const from = process.threadCpuUsage();
-    explain(scope, atoms);
+    infer(scope, atoms);
     return process.threadCpuUsage(from).user / 1000;
   });
   slowest = Math.max(slowest, median(spent));

@@ -1,7 +1,7 @@
 import type { Random } from '#bench/harness/random.ts';
 import { LAG_LIMIT } from '#lib/consensus/view/log/member-numbers.ts';
 import { isWrongAnswer } from '#lib/detection/nodes/failed-checks.ts';
-import type { Measures, NodeSnapshot, ProbeSeen, Snapshot } from '#lib/diagnosis/snapshot.ts';
+import type { Measures, NodeSnapshot, ProbeSeen, Snapshot } from '#lib/diagnosis/inference/snapshot.ts';
 
 import { isPaused, works } from './cluster.ts';
 import type { Cluster, Process } from './cluster.ts';
@@ -10,6 +10,8 @@ import type { Telemetry } from './telemetry.ts';
 const PROBES = 30;
 const DOWN_LIMIT = 6.4;
 const MEMORY_SECONDS = 600;
+const SLOW_TIMES = 10;
+const MANY_TERMS = 4;
 const PEER_SECONDS = 3;
 const FRESH_SECONDS = 3;
 /** The use of a machine's CPU is averaged over this time. */
@@ -93,11 +95,7 @@ const isOpen = (cluster: Cluster, monitor: Monitor, { id }: Process): boolean =>
   !cluster.blocked.has(`${monitor.id} ${id}`) &&
   !cluster.blocked.has(`${id} ${monitor.id}`);
 
-const failed = (outcome: ProbeSeen['outcome'], error: string): ProbeSeen => ({
-  outcome,
-  error,
-  rttMs: null,
-});
+const failed = (outcome: ProbeSeen['outcome'], error: string): ProbeSeen => ({ outcome, error });
 const LATE = failed('timeout', 'no answer after 1.0 s');
 
 /** Sends one probe. The result is what a real connection to a process in this state would yield. */
@@ -123,10 +121,10 @@ const probe = (cluster: Cluster, monitor: Monitor, process: Process): ProbeSeen 
       (random.chance(0.003) ? 50 : 1) +
     (monitor.isStalling ? random.next() * 1800 : 0);
   if (rttMs > 1000) return LATE;
-  if (process.isMoved) return { outcome: 'http-status', error: 'answered 404', rttMs };
+  if (process.isMoved) return { outcome: 'http-status', error: 'answered 404' };
   if (now - process.startedAt < 2 || random.chance(process.errorShare / 2))
-    return { outcome: 'http-status', error: 'answered 503', rttMs };
-  return { outcome: 'ok', error: null, rttMs };
+    return { outcome: 'http-status', error: 'answered 503' };
+  return { outcome: 'ok', error: null };
 };
 
 const read = (cluster: Cluster, memory: Memory, process: Process): void => {
@@ -200,11 +198,11 @@ const exportedBy = (
 ): Omit<Measures, 'isLagging' | 'clockOffset'> =>
   hostAnswers === true
     ? {
-        diskFreeShare: machine.isDiskFull ? 0.001 : 0.4,
+        isDiskFull: machine.isDiskFull,
         cpuShare: cpuShares.reduce((sum, share) => sum + share, 0) / cpuShares.length,
         wasKilledForMemory: isSilent ? machine.hasKilledForMemory : null,
       }
-    : { diskFreeShare: null, cpuShare: null, wasKilledForMemory: null };
+    : { isDiskFull: false, cpuShare: null, wasKilledForMemory: null };
 
 /** What a monitor knows of a node from its own probes. A wrong answer is no silence. */
 const probedIn = ({ now, random }: Cluster, { offers }: Monitor, memory: Memory) => {
@@ -237,7 +235,8 @@ const nodeOf = (
     rack: null,
     zone: process.machine.zone,
     downLimit: DOWN_LIMIT,
-    usualRttMs: process.usualSlowness * 1.5,
+    // The failure detector decides this, and has its own tests.
+    isSlow: process.slowness > SLOW_TIMES * process.usualSlowness,
     hostAnswers: answers || memory.hostAnswers,
     isReporting: probed.isReporting || answers,
     restartsAgoMs: monitor.offers.starts
@@ -285,9 +284,8 @@ const clusterOf = (cluster: Cluster, monitor: Monitor): Snapshot['cluster'] => {
     rivalMs: monitor.rivalSeconds * 1000,
     electionTimeoutMs: 2000,
     peerSilenceMs: 4000,
-    newTerms: isKnown ? newTerms.filter((at) => now - at < 60).length : null,
+    isChurning: isKnown ? newTerms.filter((at) => now - at < 60).length >= MANY_TERMS : null,
     isCommitStalled: isKnown ? now - cluster.committedAt > 5 : null,
-    alarms: [],
   };
 };
 
@@ -332,7 +330,7 @@ export const snapshotsOf = (
       const memory = observer.memory.get(node.id);
       return memory === undefined
         ? []
-        : { ...node, ...probedIn(cluster, observer, memory), usualRttMs: null, hostAnswers: null };
+        : { ...node, ...probedIn(cluster, observer, memory), isSlow: null, hostAnswers: null };
     }),
   });
   return [own, ...observers.filter(({ isBlind }) => !isBlind && !main.isBlind).map(witnessed)];

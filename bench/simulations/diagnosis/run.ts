@@ -1,7 +1,7 @@
 import { Random } from '#bench/harness/random.ts';
-import type { Cause } from '#lib/diagnosis/cause.ts';
-import { diagnose } from '#lib/diagnosis/diagnose.ts';
-import type { Diagnosis, Ended } from '#lib/diagnosis/diagnose.ts';
+import type { Cause } from '#lib/diagnosis/inference/cause.ts';
+import { diagnose } from '#lib/diagnosis/inference/diagnose.ts';
+import type { Diagnosis, Ended } from '#lib/diagnosis/inference/diagnose.ts';
 
 import { classOf, exactly } from './classes.ts';
 import { createCluster, step } from './cluster.ts';

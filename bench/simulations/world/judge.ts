@@ -165,7 +165,7 @@ export class Judge {
   #judgeGroup({ id, quorum, leader, level, diagnosis, size }: ClusterStatus): void {
     const facts = this.facts.groups.get(id);
     if (facts === undefined) return;
-    this.#judgeCauses(diagnosis?.news ?? []);
+    this.#judgeCauses(diagnosis?.findings?.flatMap(({ why }) => why) ?? []);
     const common = { subject: id, about: facts.members, facts };
     if (quorum !== null) {
       const most = Math.max(-1, quorum.margin.optimistic);

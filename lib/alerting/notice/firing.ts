@@ -2,8 +2,7 @@ import { isGeneral } from '#lib/alerting/told-by-verdict.ts';
 import { alertsOf, KINDS } from '#lib/consensus/findings/registry.ts';
 import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import { clusterSummary, impactSentence } from '#lib/diagnosis/summary/cluster-summary.ts';
-import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
-import { isSilent } from '#lib/diagnosis/summary/sentences.ts';
+import { nodeCause } from '#lib/diagnosis/explain/node-cause.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, findingsIn, harmsClients } from '#lib/model/clusters/finding.ts';
@@ -16,6 +15,7 @@ import { downSince } from '../down-since.ts';
 import { alertSeverity } from '../notify/message-severity.ts';
 import { isOutage } from '../notify/outages.ts';
 import type { RoutedAlert } from '../notify/routed-alert.ts';
+import { isSilent } from '#lib/diagnosis/troubles/troubles.ts';
 import { firingWording, riskOfAlert } from './alert-wording.ts';
 import { clusterOf, draftOf, incidentIdOf, isCheck, nodeOf, outagesOf } from './state-alerts.ts';
 import { wordingOf } from './topic.ts';
@@ -75,17 +75,17 @@ const downTexts = (
 
 /** Causes that only say what those texts and the line with the time do. */
 const RESTATED =
-  /^(?:check\.reason|suspicion\.crashed|cause\.process-gone(?:\.refused)?|incident\.nodes\.silent)$/;
+  /^(?:check\.reason|cause\.failing|cause\.process-gone(?:\.refused)?|incident\.nodes(?:\.silent)?)$/;
 
 const nodeWording = (alert: RoutedAlert, node: NodeStatus, cluster: ClusterStatus, facts: Facts): Wording => {
-  const { id, name, state, conditions = [] } = node;
+  const { id, name, state } = node;
   const url = checkIn(facts.naming, cluster.id)?.url ?? null;
   const isAlone = cluster.members.length === 1;
   const impact = isAlone ? [] : [impactSentence(cluster)];
   if (!isSilent(node)) {
     const isUnstable = alert.labels.alertname !== 'NodeDegraded';
     const title = message(isUnstable ? 'notice.unstable' : 'notice.degraded', { node: id });
-    return wordingOf({ title, impact, ...(conditions.length > 0 && conditionCause(node)) }, facts);
+    return wordingOf({ title, impact, ...nodeCause(node, [cluster]) }, facts);
   }
   const own =
     state === 'down'

@@ -3,10 +3,11 @@ import { linkTo } from '#lib/alerting/link.ts';
 import { nodeClusters } from '#lib/alerting/node-clusters.ts';
 import type { Topology } from '#lib/alerting/node-clusters.ts';
 import { summaryAnnotations } from '#lib/alerting/summary-annotations.ts';
-import { OF_OUR_ACCESS } from '#lib/alerting/told-by-verdict.ts';
+import { isGeneral, OF_OUR_ACCESS } from '#lib/alerting/told-by-verdict.ts';
 import { clusterSummary, impactSentence } from '#lib/diagnosis/summary/cluster-summary.ts';
-import { conditionCause, nodeCause } from '#lib/diagnosis/summary/node-cause.ts';
-import type { Cause } from '#lib/diagnosis/summary/node-cause.ts';
+import { nodeCause } from '#lib/diagnosis/explain/node-cause.ts';
+import type { Cause } from '#lib/diagnosis/explain/explain.ts';
+import { isSilent } from '#lib/diagnosis/troubles/troubles.ts';
 import type { ClusterStatus, NodeStatus, Projection, Subject } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { placeOf } from '#lib/model/clusters/place.ts';
@@ -41,11 +42,9 @@ export interface EnrichOptions {
   readonly render: (text: Text, nameOf: NameOf) => string;
 }
 
-const OF_NODE_STATE = ['NodeDown', 'NodeSuspect'];
-const OF_CONDITIONS = ['NodeDegraded', 'NodeUnstable'];
-
 /** The cause of the incident whose host, rack or zone a node has failed with. */
 const placeCauseOf = (node: NodeStatus, { incidents }: Known): Cause | undefined => {
+  if (!isSilent(node) || node.flags.includes('flapping')) return undefined;
   const place = placeOf(node);
   const isThere = ({ kind, id }: Subject): boolean =>
     kind !== 'node' && kind !== 'cluster' && kind !== 'service' && place[kind] === id;
@@ -122,13 +121,9 @@ export const createEnrich = ({ projection, externalUrl, naming, render, riskOf }
           };
     }
     const node = now.nodes.get(labels.node ?? '');
-    const isOfCondition = OF_CONDITIONS.includes(labels.alertname ?? '');
-    if (node !== undefined && (isOfCondition || OF_NODE_STATE.includes(labels.alertname ?? ''))) {
+    if (node !== undefined && isGeneral(labels.alertname)) {
       const clusters = nodeClusters(now, labels).flatMap((id) => now.clusters.get(id) ?? []);
-      const { cause, next } =
-        isOfCondition || node.flags.includes('flapping')
-          ? conditionCause(node)
-          : (placeCauseOf(node, now) ?? nodeCause(node, clusters));
+      const { cause, next } = placeCauseOf(node, now) ?? nodeCause(node, clusters);
       // A crash is known at once, and the verdict on its cluster a moment later.
       const impact = clusters
         .filter(({ level }) => node.state !== 'down' || level !== 'healthy')

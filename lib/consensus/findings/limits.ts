@@ -4,6 +4,7 @@ import type { Text } from '#lib/model/text.ts';
 
 import type { Facts } from './facts.ts';
 import type { Evidence } from './kind.ts';
+import { states } from './stated.ts';
 
 /** The value of a parameter with the format `resource`. */
 export const resourceName = ({
@@ -44,27 +45,36 @@ const isFailing = ({ liveness, known, clients, view, before, uncounted }: Facts,
   );
 };
 
-/** Members that can't write their log may still respond. Then only their cluster shows it, and no member that is down explains that. */
-const isClusterFailing = ({ before, nodes, liveness }: Facts): boolean =>
-  before?.findings?.some(
-    ({ kind, effect }) => stopsWrites(effect) || kind === 'electing' || kind === 'links',
-  ) === true && nodes.every(({ node, state }) => state === 'up' || liveness(node).reachedLimit !== undefined);
+/**
+ * A member that can't write its log may still respond. Then only its links or its cluster show that, and no member that is down
+ * explains it.
+ */
+const isClusterFailing = ({ before, nodes, liveness, cluster }: Facts, member: string): boolean =>
+  (cluster.brokenLinks.some(({ from, to, by }) => by === 'member' && [from, to].includes(member)) ||
+    before?.findings?.some(({ kind, effect }) => stopsWrites(effect) || kind === 'electing') === true) &&
+  nodes.every(({ node, state }) => state === 'up' || liveness(node).reachedLimit !== undefined);
 
-/** The members that fail and have reached a limit. Those with the same resource as the first are one finding. */
-export const failedAtLimit = (facts: Facts): Evidence | null => {
+/**
+ * The members that fail and have reached a limit. Those with the same resource as the first are one finding. A file system that is
+ * unlikely to hold a member's data is coincident, unless that member says that it lacks space.
+ */
+export const failedAtLimit = (facts: Facts): Evidence[] => {
+  const lackingSpace = states('disk-full')(facts)?.subjects ?? [];
   const found = facts.nodes.flatMap(({ node }) => {
     const limit = facts.liveness(node).reachedLimit;
-    return limit !== undefined && (isFailing(facts, node) || isClusterFailing(facts))
-      ? [{ node, limit }]
-      : [];
+    if (limit === undefined) return [];
+    const isOwn = limit.isCoincident !== true || lackingSpace.includes(node);
+    return isFailing(facts, node) || (isOwn && isClusterFailing(facts, node)) ? [{ node, limit, isOwn }] : [];
   });
-  const [first] = found;
-  if (first === undefined) return null;
-  const alike = found.filter(({ limit }) => limit.resource === first.limit.resource);
-  const { resource, part, holder } = first.limit;
-  const isSamePart = alike.every(({ limit }) => limit.part === part);
-  return {
-    subjects: alike.map(({ node }) => node),
-    limit: { resource, part: isSamePart ? part : '', ...(holder && { holder }) },
-  };
+  return [...Map.groupBy(found, ({ isOwn }) => isOwn)].flatMap(([isOwn, [first, ...others]]) => {
+    if (first === undefined) return [];
+    const { resource, part, holder } = first.limit;
+    const alike = [first, ...others.filter(({ limit }) => limit.resource === resource)];
+    const isSamePart = alike.every(({ limit }) => limit.part === part);
+    return {
+      subjects: alike.map(({ node }) => node),
+      limit: { resource, part: isSamePart ? part : '', ...(holder && { holder }) },
+      ...(!isOwn && { basis: 'coincident' }),
+    };
+  });
 };

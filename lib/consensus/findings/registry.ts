@@ -52,7 +52,9 @@ export interface Finding extends Evidence {
   readonly kind: FindingKind;
   /** A maintenance explains it. */
   readonly isPlanned?: true;
-  /** The cluster kept working through it. */
+  /** Its repair wouldn't lessen the impact. */
+  readonly isRemark?: true;
+  /** It is a remark because the cluster kept working through it. */
   readonly isEarlier?: true;
 }
 

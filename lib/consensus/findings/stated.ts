@@ -44,10 +44,16 @@ const ofWrites = ({ clients, view }: Facts): Statement[] => {
   return failures.flatMap(({ error }) => statement(error, writer, false));
 };
 
+/** Members repeat each other's alarms, so these name nobody. */
+const ofAlarms = ({ view }: Facts): Statement[] =>
+  (view?.alarms ?? [])
+    .flatMap((alarm) => statement(alarm, null, false))
+    .filter(({ fault }) => fault === 'disk-full');
+
 const cache = new WeakMap<Facts, readonly Statement[]>();
 
 const statementsOf = (facts: Facts, fault: StatedFault): Statement[] => {
-  const all = cache.get(facts) ?? [...ofMembers(facts), ...ofWrites(facts)];
+  const all = cache.get(facts) ?? [...ofMembers(facts), ...ofWrites(facts), ...ofAlarms(facts)];
   cache.set(facts, all);
   // A server that can't be unsealed, as one without data, also says that it is sealed.
   const knowsBetter = ({ node }: Statement): boolean =>

@@ -1,5 +1,6 @@
-import { findingsIn } from '#lib/model/clusters/finding.ts';
+import { findingsIn, isRemark } from '#lib/model/clusters/finding.ts';
 import type { Judged, ShownFinding } from '#lib/model/clusters/finding.ts';
+import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Writers } from './one-writer.ts';
@@ -11,7 +12,7 @@ import type { Step } from './step.ts';
 
 /** The findings of a verdict that tell why it is so, the best one first. */
 export const causesIn = (verdict: Judged): ShownFinding[] =>
-  findingsIn(verdict).filter((finding) => kindOf(finding)?.role === 'cause' && finding.isEarlier !== true);
+  findingsIn(verdict).filter((finding) => kindOf(finding)?.role === 'cause' && !isRemark(finding));
 
 /** Whether the next step of a finding is only how to find its cause. */
 export const isUnexplained = (finding: ShownFinding): boolean =>
@@ -32,15 +33,12 @@ export const isDirect = (finding: Pick<ShownFinding, 'kind'>): boolean => {
 const podsOf = ({ pods, subjects }: ShownFinding): ShownFinding['pods'] =>
   pods?.filter(({ node }) => subjects.includes(node));
 
-/** What direct evidence says about its only subject; null: the finding is no such evidence. */
-export const toldOf = (finding: ShownFinding, name: string): Text | null => {
+/** What direct evidence says about its subjects; undefined if the finding is no such evidence. */
+export const toldOf = (finding: ShownFinding, nodes: string): Text | undefined => {
   const kind = kindOf(finding);
-  const { state, limit } = finding;
-  return (
-    (kind?.role === 'cause'
-      ? kind.tell?.({ nodes: name, count: 1, state, limit, pods: podsOf(finding) })
-      : null) ?? null
-  );
+  const { state, limit, subjects } = finding;
+  const params = { nodes, count: subjects.length, state, limit, pods: podsOf(finding) };
+  return kind?.role === 'cause' ? kind.tell?.(params) : undefined;
 };
 
 /** What an incident says of a finding that is over; null: nothing. */
@@ -82,14 +80,18 @@ export const stepOf = (finding: ShownFinding, cluster: Writers, nodeOf: NodeLook
   return moreSubjects > 0 && 'otherwise' in step ? asStep(step.otherwise) : step;
 };
 
-/** The step of a finding, or the one that takes its place. An impact without subjects is about all members. */
+/** The members that the step of a finding acts on. An impact without subjects is about all. */
+export const actedOn = (finding: ShownFinding, { members = [] }: Writers): readonly NodeId[] =>
+  finding.subjects.length === 0 && kindOf(finding)?.role === 'impact'
+    ? members.map(({ node }) => node)
+    : finding.subjects;
+
+/** The step of a finding, or the one that takes its place. */
 export const nextStepFor = (
   finding: ShownFinding,
   cluster: Tried,
   nodeOf: NodeLookup = () => undefined,
 ): Text | null => {
   const step = stepOf(finding, cluster, nodeOf);
-  const isOfAll = finding.subjects.length === 0 && kindOf(finding)?.role === 'impact';
-  const nodes = isOfAll ? (cluster.members ?? []).map(({ node }) => node) : finding.subjects;
-  return step && safeStep(step, nodes, [cluster], nodeOf);
+  return step && safeStep(step, actedOn(finding, cluster), [cluster], nodeOf);
 };

@@ -7,15 +7,15 @@ import type { Finding } from '../findings/registry.ts';
  * member responds again.
  */
 export const withLasting = (findings: readonly Finding[], { before, nodes }: Facts): readonly Finding[] =>
-  (before?.findings ?? []).reduce((all, { kind, subjects, limit }) => {
-    if (!isKind(kind)) return all;
+  (before?.findings ?? []).reduce((all, { kind, subjects, limit, basis }) => {
+    if (!isKind(kind) || basis === 'coincident') return all;
     const record = KINDS[kind];
     if (record.role !== 'cause' || record.outlastsRestart !== true) return all;
     const silent = subjects.filter((subject) =>
       nodes.some(({ node, state }) => node === subject && (state === 'down' || state === 'suspect')),
     );
     if (silent.length === 0) return all;
-    const present = all.find((each) => each.kind === kind);
+    const present = all.find((each) => each.kind === kind && each.basis !== 'coincident');
     const whole = new Set([...(present?.subjects ?? []), ...silent]);
     const ordered = nodes.map(({ node }) => node).filter((node) => whole.has(node));
     return [

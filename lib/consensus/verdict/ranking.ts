@@ -31,7 +31,7 @@ const impactRank = (finding: Finding): number => {
 const causeRank = (finding: Finding): number => {
   if (finding.kind === 'maintenance') return 0;
   if (effectOfKind(finding) === 'none') return 5;
-  if (finding.isPlanned === true || finding.isEarlier === true) return 4;
+  if (finding.isPlanned === true || finding.isRemark === true) return 4;
   if (isDirect(finding)) return 1;
   return finding.isBestCause === true ? 2 : 3;
 };

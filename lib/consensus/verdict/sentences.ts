@@ -15,7 +15,7 @@ import type { Wording } from './wording.ts';
 
 const MAX_NODES = 5;
 
-const named = (finding: Finding, { cluster, view }: Facts): NamedEvidence => {
+const withNames = (finding: Finding, { cluster, view }: Facts): NamedEvidence => {
   const { subjects = [], error = '' } = finding;
   return {
     ...finding,
@@ -30,7 +30,7 @@ const named = (finding: Finding, { cluster, view }: Facts): NamedEvidence => {
 /** Null: nothing forbids saying that the cluster works. */
 const doubtWording = ({ doubts: [doubt], effect }: RankedFindings, facts: Facts): Wording | null => {
   const kind = doubt && KINDS[doubt.kind];
-  return doubt !== undefined && kind?.role === 'doubt' ? kind.say(named(doubt, facts), effect) : null;
+  return doubt !== undefined && kind?.role === 'doubt' ? kind.say(withNames(doubt, facts), effect) : null;
 };
 
 const workingWording = ({ causes, effect }: RankedFindings, facts: Facts): Wording => {
@@ -52,26 +52,33 @@ export const wordingOf = (ranked: RankedFindings, facts: Facts): Wording => {
   // A small margin implies that the cluster still works.
   const doubt = impact.kind === 'no-spare' ? doubtWording(ranked, facts) : null;
   return (
-    doubt ?? stoppedWording(ranked, facts) ?? kind.say(facts, named(impact, facts)) ?? countsWording(facts)
+    doubt ??
+    stoppedWording(ranked, facts) ??
+    kind.say(facts, withNames(impact, facts)) ??
+    countsWording(facts)
   );
 };
 
-/** Why a cluster has its verdict; null: nothing more is known. */
-export const reasonOf = (ranked: RankedFindings, facts: Facts): Text | null => {
-  if (stoppedWording(ranked, facts) !== null) return null;
+/** The findings that may be named as causes, each with its sentence, the best one first. */
+export const reasonsOf = (ranked: RankedFindings, facts: Facts): Map<Finding, Text> => {
+  if (stoppedWording(ranked, facts) !== null) return new Map();
   const [impact] = ranked.impacts;
   const causes = ranked.causes.filter(
-    ({ kind, isEarlier }) => isEarlier !== true && (kind !== 'stalled' || impact?.kind !== 'writes-stalled'),
+    ({ kind, isRemark }) => isRemark !== true && (kind !== 'stalled' || impact?.kind !== 'writes-stalled'),
   );
   // Direct evidence tells more than which members can't be read.
   const isBetter = impact !== undefined && effectOfKind(impact) === 'hides';
-  for (const finding of [
+  const named = new Set([
     ...(isBetter ? causes.filter(isDirect) : []),
     ...ranked.impacts.slice(0, 1),
-    ...causes,
-  ]) {
-    const kind = KINDS[finding.kind];
-    if (kind.role !== 'doubt' && kind.why !== undefined) return kind.why(facts, named(finding, facts));
-  }
-  return null;
+    // Only the first note is ever told, and each change of a sentence is stored.
+    ...causes.filter((finding, i) => i === 0 || effectOfKind(finding) !== 'none'),
+  ]);
+  return new Map(
+    named.values().flatMap((finding) => {
+      const kind = KINDS[finding.kind];
+      const why = kind.role === 'doubt' ? null : (kind.why?.(facts, withNames(finding, facts)) ?? null);
+      return why === null ? [] : [[finding, why] as const];
+    }),
+  );
 };

@@ -2,24 +2,25 @@ import type { ClusterStatus } from '#lib/events/projection.ts';
 import { placeName } from '#lib/model/clusters/failure-domain.ts';
 import { effectOf, LEVEL_OF_EFFECT } from '#lib/model/clusters/finding.ts';
 import type { Effect, StoredFinding } from '#lib/model/clusters/finding.ts';
+import type { Text } from '#lib/model/text.ts';
 
 import { withDependencies } from '../findings/dependencies.ts';
 import type { Facts } from '../findings/facts.ts';
 import { findAll, KINDS } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
 import { withUnprovenMargin } from '../view/blind-spots.ts';
-import { extendedAt, withEarlier } from './earlier.ts';
 import { withLasting } from './lasting.ts';
 import { failedShareOf, withoutRefuted } from './measured.ts';
 import { isOutage } from './outage.ts';
 import { sinceOf, withMaintenance } from './planning.ts';
 import { effectOfKind, rank } from './ranking.ts';
-import { reasonOf, wordingOf } from './sentences.ts';
+import { extendedAt, withRemarks } from './remarks.ts';
+import { reasonsOf, wordingOf } from './sentences.ts';
 
 /** A job may have thousands of nodes, and each change of a status is stored. */
 const MAX_SUBJECTS = 10;
 
-const stored = (finding: Finding, facts: Facts): StoredFinding => {
+const stored = (finding: Finding, facts: Facts, why: Text | undefined): StoredFinding => {
   const {
     kind,
     subjects = [],
@@ -27,6 +28,7 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     domain,
     dependency,
     isPlanned,
+    isRemark,
     isEarlier,
     state,
     limit,
@@ -49,6 +51,8 @@ const stored = (finding: Finding, facts: Facts): StoredFinding => {
     ...(dependency === undefined ? {} : { dependency }),
     ...(isPlanned === undefined ? {} : { isPlanned }),
     ...(extended === undefined ? {} : { extendedAt: extended }),
+    ...(isRemark === undefined ? {} : { isRemark }),
+    ...(why === undefined ? {} : { why }),
     ...(isEarlier === undefined ? {} : { isEarlier }),
     ...(command === undefined ? {} : { command }),
     ...(state === undefined ? {} : { state }),
@@ -66,7 +70,7 @@ const isSameState = (before: ClusterStatus, effect: Effect): boolean =>
 
 /** Judges a cluster: checks find what is wrong, one ranking gives the level, and the words are chosen last. */
 export const judge = (own: Facts): ClusterStatus => {
-  const findings = [withLasting, withoutRefuted, withMaintenance, withEarlier].reduce<readonly Finding[]>(
+  const findings = [withLasting, withoutRefuted, withMaintenance, withRemarks].reduce<readonly Finding[]>(
     (all, step) => step(all, own),
     findAll(own),
   );
@@ -78,6 +82,7 @@ export const judge = (own: Facts): ClusterStatus => {
   const { cluster, before, now } = facts;
   const level = LEVEL_OF_EFFECT[ranking.effect];
   const failedShare = failedShareOf(ranking.impacts, facts);
+  const reasons = reasonsOf(ranking, facts);
   // In the order of the stored fields, since statuses are compared as text.
   const { id, name, system, protocol, ...rest } = cluster;
   const status: ClusterStatus = {
@@ -87,11 +92,13 @@ export const judge = (own: Facts): ClusterStatus => {
     protocol,
     level,
     ...wordingOf(ranking, facts),
-    why: reasonOf(ranking, facts),
+    why: reasons.values().next().value ?? null,
     since: before !== null && isSameState(before, ranking.effect) ? before.since : now,
     ...rest,
     ...(failedShare === 0 ? {} : { failedShare }),
-    findings: [...ranking.impacts, ...ranking.causes, ...ranking.doubts].map((each) => stored(each, facts)),
+    findings: [...ranking.impacts, ...ranking.causes, ...ranking.doubts].map((each) =>
+      stored(each, facts, reasons.get(each)),
+    ),
   };
   return facts.view !== null && isOutage(status, before, now) ? { ...status, isOutage: true } : status;
 };

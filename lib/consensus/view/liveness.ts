@@ -2,7 +2,7 @@ import type { CheckFailure } from '#lib/model/clusters/check-failure.ts';
 import type { NodeCondition } from '#lib/model/clusters/node-condition.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
 import type { PodCause } from '#lib/model/clusters/pod.ts';
-import type { NamedLimit } from '#lib/model/risks/limit.ts';
+import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 /** The detector's status of a member. */
@@ -29,7 +29,7 @@ export interface NodeLiveness {
   readonly isHostDown?: () => boolean;
   readonly failure?: CheckFailure | undefined;
   /** What it has run out of, whether or not it still works. */
-  readonly reachedLimit?: NamedLimit | undefined;
+  readonly reachedLimit?: Omit<ReachedLimit, 'node'> | undefined;
   /** What Kubernetes says about its pod. */
   readonly pod?: PodCause | undefined;
   /** The worst reason why it is degraded or unstable. */

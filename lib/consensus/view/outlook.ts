@@ -16,8 +16,8 @@ export interface Outlook {
   readonly isStalled: boolean;
   /** See `WriteRules`. */
   readonly assumes: string | null;
-  /** The margin if only some members took part; negative: it would stop. Leaves out replication groups. */
-  marginWith(takesPart: (node: NodeId) => boolean): number;
+  /** The margin if only some members took part, and some links were mended; negative: it would stop. Leaves out replication groups. */
+  marginWith(takesPart: (node: NodeId) => boolean, isMended?: (from: NodeId, to: NodeId) => boolean): number;
   /** The writers of the shards that would then lack servers. */
   stoppedWriters(takesPart: (node: NodeId) => boolean): readonly NodeId[];
   /** Null: the system has none. */
@@ -36,12 +36,13 @@ export const marginWith = (
   quorumOf: (input: GroupQuorumInput) => Writes,
   now: GroupQuorumInput,
   takesPart: (node: NodeId) => boolean,
+  isMended: (from: NodeId, to: NodeId) => boolean = () => false,
 ): number => {
   const doubted = [...now.statedBy.values()].flatMap(({ node, peers }) =>
     peers.flatMap(({ id, up }) => (up === false && id !== node ? { from: id, to: node } : [])),
   );
   const links = [...now.broken, ...now.unconfirmed, ...doubted].filter(
-    ({ from, to }) => takesPart(from) && takesPart(to),
+    ({ from, to }) => takesPart(from) && takesPart(to) && !isMended(from, to),
   );
   const input: GroupQuorumInput = {
     ...now,

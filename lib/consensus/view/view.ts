@@ -440,7 +440,7 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           statedBy,
           isStalled: stalled,
           assumes: rules.assumes,
-          marginWith: (takesPart) => marginWith(quorumOf, input, takesPart),
+          marginWith: (...changes) => marginWith(quorumOf, input, ...changes),
           stoppedWriters: (takesPart) => stoppedWriters(quorum, input, takesPart),
           groups: groupsOutlook(replication, now, options),
         },

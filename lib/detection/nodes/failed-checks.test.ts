@@ -3,6 +3,7 @@ import { test } from 'node:test';
 
 import { loadConfig } from '#lib/settings/load.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
+import { explain } from '#lib/diagnosis/explain/explain.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
@@ -100,8 +101,10 @@ const play = (config: string, past: Past | null = null, from: Ms = 0) => {
         for (const event of diagnoser.evaluate({ wall: now, mono: now }))
           step({ kind: 'event', event, actor: null });
       }
-      const { level, sentence, why, diagnosis } = projection().clusters.get('x') ?? assert.fail();
-      const texts = [sentence, why, ...(diagnosis?.news ?? []), diagnosis?.next];
+      const cluster = projection().clusters.get('x') ?? assert.fail();
+      const { level, sentence, why } = cluster;
+      const { cause, next } = explain(cluster, (id) => projection().nodes.get(id));
+      const texts = [sentence, why, ...cause.filter((text) => text !== why), next];
       return `${level}: ${texts.flatMap((text) => (text == null ? [] : renderText(text, 'en'))).join(' ')}`;
     },
   };

@@ -10,7 +10,8 @@ export const createReachedLimits = (registry: Pick<NodeRegistry, 'groups' | 'cha
     /** Replaces all previous ones. */
     take: (limits: readonly ReachedLimit[]): void => {
       const before = byNode;
-      byNode = new Map(limits.map((limit) => [limit.node, limit]));
+      const ownLast = limits.toSorted((a, b) => Number(b.isCoincident ?? 0) - Number(a.isCoincident ?? 0));
+      byNode = new Map(ownLast.map((limit) => [limit.node, limit]));
       const isChanged = ({ node }: { readonly node: NodeId }): boolean =>
         before.has(node) !== byNode.has(node);
       if (before.size + byNode.size > 0)

@@ -15,7 +15,6 @@ const NEWS_MS = 600_000;
 export class Vitals {
   #firstHeardAt: Ms | null = null;
   #bootedAt: Ms | null = null;
-  #storageError: string | null = null;
   #silence: { readonly endedAt: Ms; readonly ms: Ms; didWork: boolean | null } | null = null;
 
   /** A heartbeat arrived after a silence of `silentMs`; null: the first one. */
@@ -25,9 +24,8 @@ export class Vitals {
       this.#silence = { endedAt: at, ms: silentMs, didWork: null };
   }
 
-  reported({ at, machineUptimeMs, longestPauseMs, storageError }: SelfReport): void {
+  reported({ at, machineUptimeMs, longestPauseMs }: SelfReport): void {
     const silence = this.#silence;
-    this.#storageError = storageError;
     if (machineUptimeMs !== null) this.#bootedAt = at - machineUptimeMs;
     if (silence !== null && at >= silence.endedAt && longestPauseMs !== null)
       silence.didWork ??= longestPauseMs < silence.ms / 2;
@@ -47,11 +45,6 @@ export class Vitals {
     return bootedAt === null || firstHeardAt === null
       ? null
       : bootedAt > (silentSince ?? firstHeardAt) && at - bootedAt < NEWS_MS;
-  }
-
-  /** Why its disk rejects writes, from its last report. */
-  storageError(): string | null {
-    return this.#storageError;
   }
 
   /** Whether the process ran during the node's last silence, if that ended in the last ten minutes. */

@@ -10,6 +10,7 @@ import { eventually } from '#bench/harness/wait.ts';
 import type { FaultCommand } from '#demo/description.ts';
 import { startSampleCluster } from '#demo/supervisor.ts';
 import type { SampleCluster } from '#demo/supervisor.ts';
+import { explain } from '#lib/diagnosis/explain/explain.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
@@ -59,10 +60,15 @@ after(async () => {
 });
 
 const status = () => watch.services.detection.changesSince(0).clusters[0]?.status;
-const said = (): string =>
-  status()
-    ?.diagnosis?.news.map(({ code, params }) => `${code} ${params.nodes}`)
-    .join('; ') ?? 'nothing';
+const said = (): string => {
+  const { clusters, nodes } = watch.state.projection();
+  const [cluster] = clusters.values();
+  const causes = cluster === undefined ? [] : explain(cluster, (id) => nodes.get(id)).causes;
+  return (
+    causes.flatMap(({ why }) => why.map(({ code, params }) => `${code} ${params.nodes}`)).join('; ') ||
+    'nothing'
+  );
+};
 const until = (what: string, isSo: () => boolean) =>
   eventually(() => `${what}; it says ${said()}`, isSo, WAIT_MS);
 
@@ -121,5 +127,5 @@ isNamed(
 isNamed(
   'a journal that takes nothing more is a full disk',
   { kind: 'disk-full', node: 'kv-5' },
-  'cause.disk-full kv-5',
+  'why.disk-full kv-5',
 );

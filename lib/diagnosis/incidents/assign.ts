@@ -3,10 +3,10 @@ import { effectOf } from '#lib/model/clusters/finding.ts';
 import type { ClusterId } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { domainsOf } from './places.ts';
-import type { FailedDomains } from './places.ts';
-import { sharedCauses, TOGETHER_MS } from './together.ts';
-import type { Trouble } from './troubles.ts';
+import { domainsOf } from '../troubles/places.ts';
+import type { FailedDomains } from '../troubles/places.ts';
+import { sharedCauses, TOGETHER_MS } from '../troubles/together.ts';
+import type { Trouble } from '../troubles/troubles.ts';
 
 type Status = Pick<IncidentStatus, 'id' | 'clusters' | 'nodes'>;
 

@@ -169,7 +169,7 @@ test('keeps one incident for a cluster from the first symptom until a minute aft
   );
 });
 
-test('an incident reports the lost quorum first while its diagnosis doesn’t explain every failed node', () => {
+test('an incident tells what the probes show until a diagnosis explains the failed nodes', () => {
   const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
   const diagnose = (nodes: readonly string[]): void => {
     const cluster = projection.clusters.get('kv');
@@ -182,7 +182,7 @@ test('an incident reports the lost quorum first while its diagnosis doesn’t ex
   setLevel('kv', 'lost');
   diagnose([]);
   pass(1);
-  assert.deepEqual(codes(), [['verdict.quorum-lost', 'why.down', 'cause.restart']]);
+  assert.deepEqual(codes(), [['cause.process-gone.refused']]);
   diagnose(['kv-2', 'kv-3']);
   pass(1);
   assert.deepEqual(codes(), [['cause.restart']]);
@@ -285,10 +285,10 @@ test('nodes of a group are reported as down only if they are, and since when all
   assert.equal(said(), `incident.nodes.silent e-1 ${at(0)}`);
   setNode('e-1', 'down');
   pass(20);
-  assert.equal(said(), `incident.nodes e-1 ${at(10)}`);
+  assert.equal(said(), `cause.process-gone.refused e-1 ${at(10)}`);
   setNode('e-2', 'down');
   pass(1);
-  assert.equal(said(), `incident.nodes e-1, e-2 ${at(30)}`);
+  assert.equal(said(), `cause.process-gone.refused e-1, e-2 ${at(30)}`);
 });
 
 test('opens one incident of its own while the monitor is offline, and keeps all others open', () => {
@@ -445,15 +445,35 @@ test('a zone is one incident that names it, and an unrelated fault stays apart',
       'Zone b is down.',
       '5 clusters are at risk: p, q, r, +2. 1 node in web is down. All of them are working.',
       'Zone b: all 6 nodes have refused connections since T.',
-      'Next: check the power and network of b. Stop nothing else meanwhile.',
+      'Next: start the services in b again, and look in their logs for the reason. Stop nothing else meanwhile.',
     ],
     [
       '1 node in web is down.',
       '1 of 3 nodes is up.',
-      'web-c has been down since T.',
+      'web-c has been down since T (connection refused).',
       'Next: restart web-c, and look in the log for the reason.',
     ],
   ]);
+});
+
+test('a partition stays a cause when a zone fails too', () => {
+  const { projection, setNode, setLevel, pass } = createProjection({ p: inZones('p'), q: inZones('q') });
+  for (const name of ['p', 'q']) setNode(`${name}-b`, 'down');
+  setLevel('p', 'lost');
+  setLevel('q', 'at-risk');
+  projection.clusters.set('p', {
+    ...(projection.clusters.get('p') ?? assert.fail()),
+    brokenLinks: [{ from: 'p-a', to: 'p-c', by: 'member' }],
+    findings: [
+      { kind: 'quorum-lost', effect: 'stops-writes', subjects: [], since: START },
+      { kind: 'links', effect: 'weakens', subjects: [], since: START },
+    ],
+  });
+  pass(1);
+  assert.equal(
+    summaries(projection)[0]?.[2],
+    'Zone b: both nodes have refused connections since T. Messages between members are lost: p-a → p-c.',
+  );
 });
 
 test('an open incident describes the present, and an ended one its whole', () => {
@@ -479,7 +499,7 @@ test('an open incident describes the present, and an ended one its whole', () =>
   stage('lost', ['kv-2', 'kv-3'], 127);
   stage('at-risk', ['kv-1'], 10);
   assert.deepEqual(summaries(projection)[0]?.slice(2), [
-    'Down: kv-1.',
+    'kv-1 has been down since T (connection refused).',
     'Next: restart kv-1, and look in the log for the reason.',
   ]);
   stage('healthy', [], 1);

@@ -11,12 +11,12 @@ import { momentOf } from '../summary/incident-summary.ts';
 import { withPastHarm } from '../summary/past-harm.ts';
 import { assign } from './assign.ts';
 import { continuedOutages } from './outages.ts';
-import { failedDomains } from './places.ts';
-import type { FailedDomains } from './places.ts';
-import { joinedRecords, recordOf } from './record.ts';
+import { failedDomains } from '../troubles/places.ts';
+import type { FailedDomains } from '../troubles/places.ts';
+import { joinedRecords, recordOf } from '../troubles/record.ts';
 import { continuedService, serviceAlerts } from './services.ts';
-import { allTroubles, isBad, isOnlyExposed } from './troubles.ts';
-import type { Trouble } from './troubles.ts';
+import { allTroubles, isBad, isOnlyExposed } from '../troubles/troubles.ts';
+import type { Trouble } from '../troubles/troubles.ts';
 
 /** The part of an incident that is computed here. Its owner and correction come from other events. */
 type Status = Omit<IncidentStatus, 'correction' | 'owner'>;

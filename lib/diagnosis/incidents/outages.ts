@@ -2,7 +2,7 @@ import type { ClusterStatus, IncidentStatus, Projection } from '#lib/events/proj
 import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { Trouble } from './troubles.ts';
+import type { Trouble } from '../troubles/troubles.ts';
 
 type Outage = NonNullable<IncidentStatus['outages']>[number];
 

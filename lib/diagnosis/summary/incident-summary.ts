@@ -1,5 +1,6 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import { formerPrimaries, isUnmanaged } from '#lib/consensus/findings/one-writer.ts';
+import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import { causesIn, isDirect } from '#lib/consensus/findings/stored.ts';
 import { headlineOf } from '#lib/consensus/verdict/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events/projection.ts';
@@ -10,22 +11,24 @@ import { listed, MAX_LISTED } from '#lib/model/strings/listed.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
 import type { Text } from '#lib/model/text.ts';
 
-import { domainName } from '../incidents/places.ts';
-import type { FailedDomain, FailedDomains } from '../incidents/places.ts';
-import type { RecordedCause } from '../incidents/record.ts';
-import type { Trouble } from '../incidents/troubles.ts';
-import { clusterCause, clusterImpact, impactSentence, placeCauseOf } from './cluster-summary.ts';
+import { explain } from '../explain/explain.ts';
+import type { Explanation } from '../explain/explain.ts';
+import { domainName } from '../troubles/places.ts';
+import type { FailedDomain, FailedDomains } from '../troubles/places.ts';
+import type { RecordedCause } from '../troubles/record.ts';
+import type { Trouble } from '../troubles/troubles.ts';
+import { isSilent } from '../troubles/troubles.ts';
+import { clusterImpact, impactSentence, placeCauseOf } from './cluster-summary.ts';
 import { jobSummary, nodesText } from './job-summary.ts';
-import type { Cause } from './node-cause.ts';
 import { failedAt, placeCause, placeState, placesWhere } from './place-sentences.ts';
-import { concise, countedAs, distinct, isSilent, subjectsOf } from './sentences.ts';
+import { concise, countedAs, distinct, subjectsOf } from './sentences.ts';
 import { togetherSummary } from './together-summary.ts';
 
 /** How a cluster is affected, the worst first. */
 const HARMS = ['lost', 'partly', 'data', 'risk', 'degraded'] as const;
 
 /** The share of one cluster in an incident. */
-interface Part extends Cause {
+interface Part extends Explanation {
   readonly cluster: ClusterStatus;
   readonly nodes: readonly NodeStatus[];
   readonly title: Text;
@@ -57,7 +60,7 @@ const partsOf = (troubles: readonly Trouble[], projection: Projection): Part[] =
         ? jobSummary(cluster, nodes, projection)
         : {
             title: headlineOf(cluster),
-            ...clusterCause(cluster, nodes, (id) => projection.nodes.get(id)),
+            ...explain(cluster, (id) => projection.nodes.get(id)),
           };
       return [{ cluster, nodes, harm: HARM_OF_EFFECT[effectOf(cluster)] ?? 'degraded', ...said }];
     })
@@ -153,13 +156,22 @@ const placeMoment = (
   const elsewhere = [...new Set(parts.flatMap(({ nodes }) => nodes))].filter(
     (node) => !placeOfNode.has(node) && isSilent(node),
   );
+  // Such as a partition, whose repair may be enough.
+  const besides = parts.flatMap(({ causes, nodes }) =>
+    causes.filter(
+      ({ kind, subjects }) =>
+        kind === 'links' || subjects.some((id) => nodes.every((node) => node.id !== id)),
+    ),
+  );
   const cause = [
     ...silent.map(placeCause),
     ...(elsewhere.length === 0 ? [] : [nodesText(elsewhere)]),
     ...unwell.map(placeCause),
+    ...besides.flatMap(({ why }) => why),
   ];
   const where = {
-    kind: place.kind,
+    // Hosts that refuse connections have power and a network.
+    kind: silent.every(({ nodes }) => nodes.every(isCrashed)) ? 'running' : place.kind,
     names: listed(silent.map(({ name }) => name)),
     risk: parts.some(({ harm }) => harm === 'risk') ? 'yes' : 'no',
   };

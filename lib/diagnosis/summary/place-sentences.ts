@@ -1,11 +1,12 @@
+import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import type { NodeStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { domainName } from '../incidents/places.ts';
-import type { FailedDomain, FailedDomains } from '../incidents/places.ts';
-import { isSilent } from './sentences.ts';
+import { domainName } from '../troubles/places.ts';
+import type { FailedDomain, FailedDomains } from '../troubles/places.ts';
+import { isSilent } from '../troubles/troubles.ts';
 
 /** The places of some nodes in which all nodes pass a test, and that lie in no larger such place, the largest first. */
 export const placesWhere = (
@@ -25,9 +26,6 @@ export const placesWhere = (
   return [...new Set(largest)].sort(bySize);
 };
 
-const isRefusing = ({ state, certainty, failure }: NodeStatus): boolean =>
-  state === 'down' && certainty.kind === 'certain' && failure === undefined;
-
 /** When the last node of a place failed. */
 export const failedAt = ({ nodes }: FailedDomain): Ms =>
   nodes.reduce(
@@ -42,7 +40,7 @@ export const placeCause = (domain: FailedDomain): Text => {
     const isUnstable = nodes.every(({ flags }) => flags.includes('unstable'));
     return message('summary.place-unwell', { ...params, state: isUnstable ? 'unstable' : 'degraded' });
   }
-  const symptom = nodes.every(isRefusing) ? 'refused' : 'failed';
+  const symptom = nodes.every(isCrashed) ? 'refused' : 'failed';
   return message('summary.place-cause', {
     ...params,
     symptom,
@@ -56,7 +54,7 @@ export const placeState = (domain: FailedDomain): { place: string; state: string
   // A host that refuses or accepts connections, or answers with an error, is running.
   const isRunning =
     kind === 'host' &&
-    nodes.every((node) => isRefusing(node) || node.accepts === true || node.failure?.kind === 'answer');
+    nodes.every((node) => isCrashed(node) || node.accepts === true || node.failure?.kind === 'answer');
   const state = nodes.every((node) => node.state === 'suspect') ? 'suspect' : isRunning ? 'running' : 'down';
   return { place: domainName(domain), state };
 };

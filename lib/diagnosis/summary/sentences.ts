@@ -1,13 +1,11 @@
-import type { ClusterStatus, NodeStatus, Subject, Summary } from '#lib/events/projection.ts';
+import type { ClusterStatus, Subject, Summary } from '#lib/events/projection.ts';
 import { MAX_LISTED } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
 const MAX_NODES = 100;
-const MAX_CAUSES = 3;
+const MAX_CAUSES = 4;
 /** The parameters that are lists of names. */
 const LISTS = ['nodes', 'others', 'links'];
-
-export const isSilent = ({ state }: NodeStatus): boolean => state === 'down' || state === 'suspect';
 
 /** What a sentence counts them as: checks if each is a check of one address. */
 export const countedAs = (
@@ -16,7 +14,7 @@ export const countedAs = (
   all.every((each) => each?.system === 'heartbeats' && each.members.length === 1) ? 'check' : 'cluster';
 
 /** The names in a list of a sentence. */
-export const namesIn = ({ params }: Text, list = 'nodes'): string[] => {
+const namesIn = ({ params }: Text, list = 'nodes'): string[] => {
   const value = params[list];
   return typeof value === 'string' && value !== '' ? value.split(', ') : [];
 };

@@ -6,9 +6,10 @@ import { MAX_LISTED } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 import { formatInstant } from '#lib/model/time.ts';
 
-import { addressOf, stormOf } from '../incidents/together.ts';
-import type { Trouble } from '../incidents/troubles.ts';
-import { countedAs, isSilent } from './sentences.ts';
+import { addressOf, stormOf } from '../troubles/together.ts';
+import type { Trouble } from '../troubles/troubles.ts';
+import { isSilent } from '../troubles/troubles.ts';
+import { countedAs } from './sentences.ts';
 
 /** What to say of failures in several clusters that no host, rack or zone explains. */
 

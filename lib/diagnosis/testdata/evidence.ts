@@ -1,6 +1,6 @@
-import { atom } from '../evidence.ts';
-import type { Atom, EvidenceKind } from '../evidence.ts';
-import type { Scope } from '../cause.ts';
+import { atom } from '../inference/evidence.ts';
+import type { Atom, EvidenceKind } from '../inference/evidence.ts';
+import type { Scope } from '../inference/cause.ts';
 
 export const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 export const scopeWith = (...monitors: string[]): Scope => ({

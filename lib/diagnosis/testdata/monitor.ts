@@ -10,6 +10,7 @@ import { loadConfig } from '#lib/settings/load.ts';
 import type { EventDraft } from '#lib/model/event.ts';
 import type { MachineReading } from '#lib/model/clusters/machine-reading.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
+import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
@@ -79,6 +80,8 @@ export interface PlayedMonitor {
   maintain(nodes: readonly string[]): void;
   /** Delivers machine readings from exporters. */
   measure(machines: readonly MachineReading[]): void;
+  /** Delivers the limits that nodes have reached. */
+  reach(limits: readonly ReachedLimit[]): void;
   /** Delivers what logs and traces say about nodes. */
   report(symptoms: readonly Symptom[]): void;
   /**
@@ -150,6 +153,7 @@ export const playMonitor = ({
     },
     maintain: (nodes) => step({ kind: 'maintained', nodes }),
     measure: (machines) => step({ kind: 'measured', machines }),
+    reach: (limits) => step({ kind: 'reached', limits }),
     report: (symptoms) => step({ kind: 'symptoms', symptoms }),
     run: (ms, each) => {
       for (const end = now + ms; now < end; now += STEP_MS) {

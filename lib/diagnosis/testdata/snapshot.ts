@@ -1,6 +1,6 @@
-import type { NodeSnapshot, ProbeSeen, Snapshot } from '../snapshot.ts';
+import type { NodeSnapshot, ProbeSeen, Snapshot } from '../inference/snapshot.ts';
 
-export const OK: ProbeSeen = { outcome: 'ok', error: null, rttMs: 2 };
+export const OK: ProbeSeen = { outcome: 'ok', error: null };
 
 /** Peers still hear from a node if only the monitor fails on its name, its certificate or its path. */
 const isHeard = ({ isReporting, probes }: Partial<NodeSnapshot> = {}): boolean =>
@@ -16,9 +16,8 @@ export const healthy = (change: Readonly<Record<string, Partial<NodeSnapshot>>> 
     rivalMs: 0,
     electionTimeoutMs: 1000,
     peerSilenceMs: 0,
-    newTerms: 0,
+    isChurning: false,
     isCommitStalled: false,
-    alarms: [],
   },
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id, _i, ids) => ({
     id,
@@ -26,7 +25,7 @@ export const healthy = (change: Readonly<Record<string, Partial<NodeSnapshot>>> 
     rack: null,
     zone: null,
     probes: Array.from({ length: 20 }, () => OK),
-    usualRttMs: null,
+    isSlow: false,
     phi: 0.1,
     downLimit: 6.4,
     silentMs: 300,
@@ -42,7 +41,7 @@ export const healthy = (change: Readonly<Record<string, Partial<NodeSnapshot>>> 
     measures: {
       isLagging: false,
       clockOffset: null,
-      diskFreeShare: null,
+      isDiskFull: false,
       cpuShare: null,
       wasKilledForMemory: null,
     },

@@ -1,4 +1,4 @@
-import { isQuote } from '#lib/diagnosis/summary/own-words.ts';
+import { isQuote } from '#lib/diagnosis/explain/own-words.ts';
 import { currentTitles, textDto } from '#lib/http/dto.ts';
 import { promptOr, within } from '#lib/http/prompt.ts';
 import { readOpenIncidents } from '#lib/incidents/api/incidents.ts';

@@ -1,4 +1,4 @@
-import { isQuote } from '#lib/diagnosis/summary/own-words.ts';
+import { isQuote } from '#lib/diagnosis/explain/own-words.ts';
 import type { ClusterDto, ClusterRowDto } from '#lib/status/schema.ts';
 
 /** Anybody with the link may see a panel, so it doesn't quote members. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { checkCommand } from '#lib/diagnosis/check-command.ts';
+import { checkCommand } from '#lib/diagnosis/inference/check-command.ts';
 import type { IncidentStatus } from '#lib/events/projection.ts';
 import { iso, textDto } from '#lib/http/dto.ts';
 import type { Lang } from '#lib/messages/lang.ts';

@@ -60,8 +60,12 @@ export interface StoredFinding {
   readonly isPlanned?: true | undefined;
   /** When it last spread to another member, by the wall clock. Absent: never. */
   readonly extendedAt?: Ms | undefined;
-  /** The cluster kept working through it, so it doesn't explain the present impact. */
+  /** Its repair wouldn't lessen the impact, or nothing shows that it would. */
+  readonly isRemark?: true | undefined;
+  /** It is a remark because the cluster kept working through it. */
   readonly isEarlier?: true | undefined;
+  /** Its sentence, if it may be named as a cause. */
+  readonly why?: Text | undefined;
   /** The system's own command that would show its cause. */
   readonly command?: string | undefined;
   readonly state?: StateMessages | undefined;
@@ -115,6 +119,10 @@ const formerFindings = ({
 /** The findings of a verdict, the deciding one first. */
 export const findingsIn = (verdict: Judged): readonly ShownFinding[] =>
   verdict.findings ?? formerFindings(verdict);
+
+/** Release 0.5.0 knew only the earlier faults as remarks. */
+export const isRemark = (finding: Pick<ShownFinding, 'isRemark' | 'isEarlier'>): boolean =>
+  (finding.isRemark ?? finding.isEarlier) === true;
 
 const isEffect = (text: string): text is Effect => Object.hasOwn(LEVEL_OF_EFFECT, text);
 

@@ -45,7 +45,7 @@ const VOTERS: QuorumTraits = {
   hasDataMajorities: false,
 };
 
-/** `lib/consensus/DESIGN.md` says which systems have which rule. */
+/** `lib/consensus/view/DESIGN.md` says which systems have which rule. */
 export const QUORUM: Readonly<Record<QuorumRule, QuorumTraits>> = {
   majority: { ...VOTERS, isPlainMajority: true },
   weighted: VOTERS,

@@ -105,6 +105,8 @@ export interface NamedLimit {
 
 export interface ReachedLimit extends NamedLimit {
   readonly node: string;
+  /** It is a file system of the node's host that is unlikely to hold its data. */
+  readonly isCoincident?: true;
 }
 
 /**

@@ -168,7 +168,7 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
           read: async (at) => {
             (await scheduler.run('rules', limits.update(projection(), at))).forEach(reportExcess);
             described.clear();
-            onReached(limits.reached(at));
+            onReached(limits.reached(projection(), at));
             return seriesOf(limits.current(), at);
           },
         },

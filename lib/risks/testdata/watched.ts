@@ -81,7 +81,7 @@ export const watched = (topology: Projection = topologyOf({})) => {
     evidenceOf: (labels: Labels) => limits.evidenceOf(labels, now),
     now: (): Ms => now,
     limits: () => limits.current(),
-    reached: () => limits.reached(now),
+    reached: () => limits.reached(topology, now),
     list,
     /** The sentences of each risk. */
     texts: (): string[] =>

@@ -1,5 +1,5 @@
 import type { AlertDto } from '#lib/alerting/api/schema.ts';
-import { sharedPlace } from '#lib/diagnosis/incidents/places.ts';
+import { sharedPlace } from '#lib/diagnosis/troubles/places.ts';
 import { message } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 import { shortSubject } from '#lib/model/alerts/subject.ts';

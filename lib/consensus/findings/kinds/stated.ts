@@ -20,6 +20,7 @@ const DISK: NamedLimit = { resource: 'disk', part: '' };
 export const STATED_FAULTS = {
   'limit-reached': directCause({
     meaning: 'A member fails, and has just run out of disk space or of another resource that it needs.',
+    basis: 'inferred',
     find: failedAtLimit,
     tell: ({ nodes, count, limit = DISK }) =>
       message('why.limit-reached', { nodes, count, resource: resourceName(limit) }),

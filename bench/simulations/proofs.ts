@@ -33,6 +33,12 @@ export const SIMULATIONS: Proofs = {
     takes: '[--days N] [--seed N] [--checkout FOLDER]',
     isUnbuilt: true,
   },
+  pairs: {
+    run: script('simulations/pairs.ts'),
+    does: 'the causes and steps for 2,000 pairs of faults, against what repairs do',
+    takes: '[SEEDS] [FIRST SEED]',
+    isUnbuilt: true,
+  },
   pauses: {
     run: script('simulations/pauses.ts'),
     does: 'the failure detector on recorded pauses of real processes',

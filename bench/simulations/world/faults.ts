@@ -35,7 +35,7 @@ const pickMonitor = (world: World, random: Random): Watcher => random.pick(world
 const DIRECTIONS = ['both', 'both', 'to', 'from'] as const;
 
 /** Disturbs every link between two sides. @returns a function that ends the disturbance */
-const between = (
+export const between = (
   { network }: World,
   left: readonly string[],
   right: readonly string[],

@@ -54,7 +54,8 @@ const marginOf = (
 /** Cached by the links between the live members, which change only with faults. */
 const margins = new Map<string, number>();
 
-const marginWith = (
+/** How many more failures some members tolerate; -1 if they can't agree. */
+export const marginWith = (
   members: readonly Process[],
   lives: (process: Process) => boolean,
   exchange: (a: string, b: string) => boolean,

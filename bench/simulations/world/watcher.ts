@@ -16,6 +16,7 @@ import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import { projectionToJson } from '#lib/events/projection.ts';
 import type { Projection } from '#lib/events/projection.ts';
+import type { ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { createObservers } from '#lib/observers/service/observers.ts';
@@ -74,6 +75,8 @@ export interface Watcher extends Disposable {
   readonly reread: Reread;
   /** Exactly these nodes are in maintenance from now on. */
   maintain(nodes: readonly string[]): void;
+  /** Exactly these limits are reached from now on. */
+  reach(limits: readonly ReachedLimit[]): void;
   acceptSize(cluster: string): void;
   /** Makes or takes a report, at once or when the process resumes. */
   exchange(work: (observers: ObserversService) => void): void;
@@ -235,6 +238,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     [Symbol.dispose]: () => process.end(),
     reread: (probe, isRenewed) => process.observers.reread(probe, isRenewed),
     maintain: (nodes) => process.run(() => process.step({ kind: 'maintained', nodes })),
+    reach: (limits) => process.run(() => process.step({ kind: 'reached', limits })),
     acceptSize: (cluster) => process.step({ kind: 'size-accepted', cluster, actor: null }),
     exchange: (work) => process.run(() => work(process.observers.service)),
     jump: (ms) => {

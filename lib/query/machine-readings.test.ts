@@ -18,20 +18,14 @@ const START = Date.UTC(2026, 0, 1);
 const DAY_SECONDS = 86_400;
 
 interface Machine {
-  /** Free bytes out of 100, by mount point. */
-  readonly free: Readonly<Record<string, number>>;
   readonly busyShare: number;
   /** Processes that the kernel has killed in the last minute. */
   readonly memoryKills?: number;
 }
 
 /** The response of node exporter 1.8, reduced to the metrics that we read. */
-const bodyOf = ({ free, busyShare, memoryKills = 0 }: Machine, at: Ms): string => {
+const bodyOf = ({ busyShare, memoryKills = 0 }: Machine, at: Ms): string => {
   const seconds = (at - START) / 1000;
-  const mounts = Object.entries({ ...free, '/run': 0 }).flatMap(([mountpoint, bytes]) => {
-    const labels = `{device="d",fstype="${mountpoint === '/run' ? 'tmpfs' : 'ext4'}",mountpoint="${mountpoint}"}`;
-    return [`node_filesystem_avail_bytes${labels} ${bytes}`, `node_filesystem_size_bytes${labels} 100`];
-  });
   return `# TYPE node_boot_time_seconds gauge
 node_boot_time_seconds ${START / 1000 - DAY_SECONDS}
 # TYPE node_time_seconds gauge
@@ -41,7 +35,6 @@ node_cpu_seconds_total{cpu="0",mode="idle"} ${seconds * (1 - busyShare)}
 node_cpu_seconds_total{cpu="1",mode="idle"} ${seconds * (1 - busyShare)}
 node_cpu_seconds_total{cpu="0",mode="user"} ${seconds * busyShare}
 node_vmstat_oom_kill ${7 + (seconds >= 60 ? memoryKills : 0)}
-${mounts.join('\n')}
 `;
 };
 
@@ -61,39 +54,22 @@ const readingsOf = (machines: Readonly<Record<string, Machine>>, waitMs = 0): Ma
   return runSync(machineReadings(samples.selection, end + waitMs));
 };
 
-test('reads uptime, CPU usage and free disk space from exporter metrics', () => {
+test('reads uptime and CPU usage from exporter metrics', () => {
   const machines = {
-    '10.0.0.1:9100': { free: { '/': 40, '/data': 60 }, busyShare: 0.25 },
-    '10.0.0.2:9100': { free: { '/': 40, '/data': 0 }, busyShare: 1, memoryKills: 1 },
+    '10.0.0.1:9100': { busyShare: 0.25 },
+    '10.0.0.2:9100': { busyShare: 1, memoryKills: 1 },
   };
   const [first, second] = readingsOf(machines);
   assert.deepEqual(first && { ...first, cpuShare: first.cpuShare?.toFixed(3) }, {
     host: '10.0.0.1',
     uptimeMs: DAY_SECONDS * 1000 + 120_000,
     cpuShare: '0.250',
-    diskFreeShare: 0.4,
     hasKilledForMemory: false,
   });
-  assert.deepEqual(
-    [second?.cpuShare, second?.diskFreeShare],
-    [1, null],
-    'who writes to which disk is unknown',
-  );
+  assert.equal(second?.cpuShare, 1);
   assert.equal(second?.hasKilledForMemory, true);
   assert.deepEqual(readingsOf(machines, 90_000), [], 'what was scraped long ago says nothing');
 });
-
-/** Nobody knows which file system a node uses, so a full one only matters if the others are nearly full, too. */
-for (const [what, free, expected] of [
-  ['the least free one, while it has enough space', { '/': 10, '/data': 60 }, 0.1],
-  ['none, if only some are nearly full', { '/': 9, '/data': 60 }, null],
-  ['the one with most space, if all are nearly full', { '/': 3, '/data': 8 }, 0.08],
-  ['the only one', { '/': 3 }, 0.03],
-] as const)
-  test(`the free space of a machine is that of ${what}`, () => {
-    const [reading] = readingsOf({ 'a:9100': { free, busyShare: 0 } });
-    assert.equal(reading?.diskFreeShare, expected);
-  });
 
 test('a machine has the name in its `host` label, or else its address', () => {
   const seriesOf = (labels: Labels) =>
@@ -115,17 +91,20 @@ test('a machine has the name in its `host` label, or else its address', () => {
   );
 });
 
-test('names the nodes of a machine without free disk space, although they respond', () => {
+test('a process that ends as the kernel kills for memory is said to have run out of it', () => {
   const said: string[] = [];
-  const monitor = playMonitor({ answers: () => 'ok', hears: () => true });
+  const monitor = playMonitor({
+    answers: (node, now) => (node === 'kv-3' && now >= 15_000 ? 'refused' : 'ok'),
+    hears: (_node, peer, now) => peer !== 'kv-3' || now < 15_000,
+  });
   const diagnoser = createDiagnoser(monitor.state);
-  const full = readingsOf({ 'h2:9100': { free: { '/': 0 }, busyShare: 0.1 } });
+  const killed = readingsOf({ 'h2:9100': { busyShare: 0.1, memoryKills: 1 } });
   monitor.run(30_000, (at) => {
-    if (at.mono === 15_000) monitor.measure(full);
+    if (at.mono === 15_000) monitor.measure(killed);
     for (const event of diagnoser.evaluate(at)) {
       said.push(`${event.title.code} ${event.title.params.nodes}`);
       monitor.emit(event);
     }
   });
-  assert.deepEqual(said, ['cause.disk-full kv-3', 'cause.disk-full 10.0.0.2:2']);
+  assert.deepEqual(said, ['cause.process-gone.memory kv-3']);
 });

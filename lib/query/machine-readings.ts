@@ -23,22 +23,12 @@ const CPU = parsePromql(
 );
 const UNAME = parsePromql('node_uname_info');
 const MEMORY_KILLS = parsePromql('increase(node_vmstat_oom_kill[5m])');
-const FULLEST = parsePromql(`min by (host, instance) (${FREE_SHARE})`);
-const EMPTIEST = parsePromql(`max by (host, instance) (${FREE_SHARE})`);
 
 /** The host that nodes are assigned to: the `host` label, or else the exporter's address. */
 const placeOf = ({ host, instance = '' }: Labels): string | null => {
   if (host !== undefined) return host;
   const parsed = parseHostPort(instance);
   return parsed.ok ? hostOf(parsed.address) : null;
-};
-
-/** Below this share of free space, it matters which file system a node uses. */
-const ENOUGH_SHARE = 0.1;
-const freeShareOf = (fullest: number | undefined, emptiest: number | undefined): number | null => {
-  if (fullest === undefined || emptiest === undefined) return null;
-  if (fullest >= ENOUGH_SHARE) return fullest;
-  return emptiest < ENOUGH_SHARE ? emptiest : null;
 };
 
 /** The latest readings of machines from their exporters, as a cooperative task. */
@@ -54,8 +44,6 @@ export function* machineReadings(samples: Queryable, at: Ms): Task<MachineReadin
   }
   const uptime = yield* byHost(UPTIME);
   const cpu = yield* byHost(CPU);
-  const fullest = yield* byHost(FULLEST);
-  const emptiest = yield* byHost(EMPTIEST);
   const memoryKills = yield* byHost(MEMORY_KILLS);
   const { value: unames } = yield* instantQuery(UNAME, samples, at, { lookbackMs: LOOKBACK_MS });
   const nodenames = new Map(
@@ -64,7 +52,7 @@ export function* machineReadings(samples: Queryable, at: Ms): Task<MachineReadin
       labels.nodename,
     ]),
   );
-  return [...new Set([uptime, cpu, fullest, nodenames].flatMap((known) => [...known.keys()]))].map((host) => {
+  return [...new Set([uptime, cpu, nodenames].flatMap((known) => [...known.keys()]))].map((host) => {
     const uptimeSeconds = uptime.get(host);
     const kills = memoryKills.get(host);
     return {
@@ -72,7 +60,6 @@ export function* machineReadings(samples: Queryable, at: Ms): Task<MachineReadin
       ...(nodenames.has(host) && { nodename: nodenames.get(host) }),
       uptimeMs: uptimeSeconds === undefined ? null : uptimeSeconds * 1000,
       cpuShare: cpu.get(host) ?? null,
-      diskFreeShare: freeShareOf(fullest.get(host), emptiest.get(host)),
       hasKilledForMemory: kills === undefined ? null : kills > 0,
     };
   });

@@ -90,11 +90,10 @@ export const readingOf = (
 };
 
 export const reportOf = ({ observedAt, fields }: Reading): SelfReport => {
-  const { machineUptimeMs, longestPauseMs, storageError } = fields;
+  const { machineUptimeMs, longestPauseMs } = fields;
   return {
     at: observedAt,
     machineUptimeMs: typeof machineUptimeMs === 'number' ? machineUptimeMs : null,
     longestPauseMs: typeof longestPauseMs === 'number' ? longestPauseMs : null,
-    storageError: typeof storageError === 'string' ? storageError : null,
   };
 };

@@ -8,7 +8,7 @@ import { MonitoredNode } from './monitored-node.ts';
 import { startNode } from '../testdata/node.ts';
 
 const readingOf = (host: string, uptimeMs: number | null): MachineReading => ({
-  ...{ host, uptimeMs, cpuShare: 0.1, diskFreeShare: null, hasKilledForMemory: null },
+  ...{ host, uptimeMs, cpuShare: 0.1, hasKilledForMemory: null },
 });
 
 test('readings of machines replace all previous ones, and expire after a minute', () => {

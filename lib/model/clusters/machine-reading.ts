@@ -10,8 +10,6 @@ export interface MachineReading {
   readonly uptimeMs: Ms | null;
   /** CPU utilization across all processors over the last two minutes, 0–1. */
   readonly cpuShare: number | null;
-  /** Also null if its file systems differ, since we don't know which one a process writes to. */
-  readonly diskFreeShare: number | null;
   /** Whether the kernel has killed a process in the last five minutes because the machine ran out of memory. */
   readonly hasKilledForMemory: boolean | null;
 }

@@ -8,6 +8,4 @@ export interface SelfReport {
   readonly machineUptimeMs: Ms | null;
   /** The longest pause of the process within the last minute, by its own timers. */
   readonly longestPauseMs: Ms | null;
-  /** Why its disk rejects writes, verbatim. */
-  readonly storageError: string | null;
 }

@@ -65,7 +65,7 @@ test('a paused replay is quoted', () => {
 
 test('a replica that doesn’t stream is named, but may replace a primary that has failed', () => {
   const { said, quorum } = ofReplica(UNLINKED);
-  assert.match(said, /^n3 isn’t streaming from the primary/);
+  assert.match(said, /^n3 isn’t streaming from any member/);
   assert.equal(quorum?.margin.optimistic, 1);
   assert.match(shown(() => UNLINKED, { killed: { n1: 0 } }).said, /^n1 has been down/);
 });

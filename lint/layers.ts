@@ -47,6 +47,7 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
     sites suspicion fleet services overview traces settings checks rules start maintenance fleet-grid
     hosts node topology cluster embed frame pages
   `),
+  'lib/consensus': names('readings view history findings verdict'),
   'lib/diagnosis': names('inference troubles explain summary incidents'),
   'lib/detection': names(
     'suspicion conditions self nodes from-series series clusters hosts config service api',

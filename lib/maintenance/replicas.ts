@@ -1,10 +1,10 @@
 import type { Group } from '#lib/consensus/group.ts';
 import type { Outlook } from '#lib/consensus/view/outlook.ts';
 import type { Placement } from '#lib/consensus/view/partitions/placements.ts';
-import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 import { POLICIES } from '#lib/consensus/view/leader/leadership-policy.ts';
 
 import { MAX_NAMED } from './answer.ts';

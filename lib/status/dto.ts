@@ -1,5 +1,5 @@
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
-import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
+import { detailOf, headlineOf } from '#lib/consensus/findings/sentences/wording.ts';
 import { cutOffIn, sidesOf } from '#lib/consensus/view/quorum/reach.ts';
 import type { ReplicationGroup } from '#lib/consensus/view/partitions/replication-groups.ts';
 import type { State } from '#lib/detection/api/state.ts';

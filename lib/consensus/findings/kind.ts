@@ -9,7 +9,7 @@ import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Topic } from '../readings/adapter.ts';
-import type { Wording } from '../verdict/wording.ts';
+import type { Wording } from './sentences/wording.ts';
 import type { FindingAlert } from './alerts.ts';
 import type { Facts } from './facts.ts';
 import type { Writers } from './one-writer.ts';

@@ -11,12 +11,30 @@ import { accessFor, onlyIfAsked } from '#lib/model/targets/withheld-credentials.
 import type { CredentialKind } from '#lib/model/targets/withheld-credentials.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { LeadershipPolicy } from '../view/leader/leadership-policy.ts';
 import type { ListedAddress } from './client-addresses.ts';
 import { loginText } from './login.ts';
 import type { Login } from './login.ts';
 import { fillIn, placeholdersIn } from './rules.ts';
 import type { JsonValue, MetricSample, Rules } from './rules.ts';
+
+/** Who decides on the leader of a system. `view/DESIGN.md` describes each. */
+export type LeadershipPolicy =
+  | 'named'
+  | 'remembered'
+  | 'newest-term'
+  | 'controllers'
+  | 'metadata'
+  | 'coordinator'
+  | 'monitors'
+  | 'placement'
+  | 'appointed'
+  | 'lock'
+  | 'lease'
+  | 'primary'
+  | 'operator'
+  | 'component'
+  | 'view'
+  | 'none';
 
 /** How to read one kind of system: plain data that a single interpreter evaluates. */
 export interface Adapter<Own extends string = never> {

@@ -6,12 +6,11 @@ import { isMembers, isPeers, statesIn } from '#lib/model/clusters/reading.ts';
 import type { FieldValue, PeerSeen, Reading } from '#lib/model/clusters/reading.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
-import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+import { majorityOf, QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { majorityOf } from '../view/quorum/quorum.ts';
-import { voterGroupsOf } from '../view/quorum/voter-groups.ts';
-import type { VoterGroups } from '../view/quorum/voter-groups.ts';
+import { voterGroupsOf } from './voter-groups.ts';
+import type { VoterGroups } from './voter-groups.ts';
 
 /** A peer as reported by a member, with the peer's node id. */
 export interface StatedPeer extends PeerSeen {

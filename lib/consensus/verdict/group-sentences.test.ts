@@ -5,7 +5,7 @@ import { message } from '#lib/messages/message.ts';
 import { renderText } from '#lib/messages/render.ts';
 
 import type { GroupsSummary } from '../view/partitions/replication-groups.ts';
-import { affected } from './group-sentences.ts';
+import { affected } from '../findings/sentences/groups.ts';
 
 const without = (id: string) => {
   const groups = { worst: [{ id, state: 'no-leader' }], withoutLeader: 1 } as unknown as GroupsSummary;

@@ -1,19 +1,43 @@
+import { message } from '#lib/messages/message.ts';
+import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
 import type { Facts } from '../findings/facts.ts';
 import type { NamedEvidence } from '../findings/kind.ts';
 import { KINDS } from '../findings/registry.ts';
-import type { Finding } from '../findings/registry.ts';
+import type { Finding, FindingKind } from '../findings/registry.ts';
 import { isDirect } from '../findings/stored.ts';
-import { stoppedWording } from './dependency-sentences.ts';
-import { countsWording, maintenanceWording } from './node-sentences.ts';
+import { lossOf } from '../findings/sentences/dependencies.ts';
+import { countsWording, maintenanceWording } from '../findings/sentences/nodes.ts';
 import { effectOfKind } from './ranking.ts';
 import type { RankedFindings } from './ranking.ts';
-import { marginWording } from './vote-sentences.ts';
-import type { Wording } from './wording.ts';
+import { marginWording } from '../findings/sentences/votes.ts';
+import { worded } from '../findings/sentences/wording.ts';
+import type { Wording } from '../findings/sentences/wording.ts';
 
 const MAX_NODES = 5;
+
+/** What a lost dependency does to a cluster. It doesn't make members die, so it explains no lost quorum. */
+const CONSEQUENCES: readonly FindingKind[] = [
+  'all-down',
+  'no-leader',
+  'none-serving',
+  'write-fails',
+  'writes-stalled',
+  'requests-fail',
+];
+
+/** For a cluster that has stopped working because a dependency has; null: it hasn't, or for another reason. */
+const stoppedWording = ({ impacts }: RankedFindings, facts: Facts): Wording | null => {
+  const [first] = impacts;
+  const lost = impacts.find(({ kind }) => kind === 'dependency-lost' || kind === 'store-lost');
+  if (first === undefined || lost === undefined || !CONSEQUENCES.includes(first.kind)) return null;
+  const { name, quorum } = facts.cluster;
+  const isReadOnly = first.kind === 'no-leader' && quorum !== null && QUORUM[quorum.rule].hasAgents;
+  const state = isReadOnly ? 'readonly' : first.kind === 'all-down' ? 'down' : 'writes';
+  return worded(message('verdict.dependency-stopped', { name, state, ...lossOf(facts, lost) }));
+};
 
 const withNames = (finding: Finding, { cluster, view }: Facts): NamedEvidence => {
   const { subjects = [], error = '' } = finding;

@@ -1,11 +1,10 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
-import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+import { majorityOf, QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { GroupQuorumInput, Writes } from './quorum/group-quorum.ts';
 import type { Placement } from './partitions/placements.ts';
-import { majorityOf } from './quorum/quorum.ts';
 import type { Statement } from '../readings/statement.ts';
 import { spareOfLimits } from './quorum/write-limits.ts';
 

@@ -10,15 +10,15 @@ import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Adapter } from '../readings/adapter.ts';
-import { createMemberReports } from '../readings/member-reports.ts';
-import type { MemberReports } from '../readings/member-reports.ts';
+import { createMemberReports } from './member-reports.ts';
+import type { MemberReports } from './member-reports.ts';
 import { membershipOf } from '../readings/statement.ts';
 import type { Statement } from '../readings/statement.ts';
 import { headingsOf } from './headings.ts';
 import type { Headings } from './headings.ts';
 import type { Leadership } from './leader/claims.ts';
 import { POLICIES } from './leader/leadership-policy.ts';
-import type { LeadershipPolicy } from './leader/leadership-policy.ts';
+import type { LeadershipPolicy } from '#lib/consensus/readings/adapter.ts';
 import { withOutsideMaster } from './leader/outside-master.ts';
 import { createTenure } from './leader/tenure.ts';
 import { createLinkMemory } from './links.ts';

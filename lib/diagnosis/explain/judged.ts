@@ -11,7 +11,7 @@ import {
   stepOf,
   toldOf,
 } from '#lib/consensus/findings/stored.ts';
-import { detailOf } from '#lib/consensus/verdict/wording.ts';
+import { detailOf } from '#lib/consensus/findings/sentences/wording.ts';
 import type { ClusterStatus, NodeStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, findingsIn, stopsWrites } from '#lib/model/clusters/finding.ts';

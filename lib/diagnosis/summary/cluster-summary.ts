@@ -1,7 +1,7 @@
 import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { causesIn } from '#lib/consensus/findings/stored.ts';
-import { detailOf, headlineOf } from '#lib/consensus/verdict/wording.ts';
+import { detailOf, headlineOf } from '#lib/consensus/findings/sentences/wording.ts';
 import type { ClusterStatus, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, findingsIn, stopsWrites } from '#lib/model/clusters/finding.ts';

@@ -2,7 +2,7 @@ import { hasFinding } from '#lib/consensus/findings/lookup.ts';
 import { formerPrimaries, isUnmanaged } from '#lib/consensus/findings/one-writer.ts';
 import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import { causesIn, isDirect } from '#lib/consensus/findings/stored.ts';
-import { headlineOf } from '#lib/consensus/verdict/wording.ts';
+import { headlineOf } from '#lib/consensus/findings/sentences/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection, Summary } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, harmsClients, refusalIn, stopsWrites } from '#lib/model/clusters/finding.ts';

@@ -1,5 +1,5 @@
 import { findingIn, hasFinding } from '#lib/consensus/findings/lookup.ts';
-import { headlineOf } from '#lib/consensus/verdict/wording.ts';
+import { headlineOf } from '#lib/consensus/findings/sentences/wording.ts';
 import type { ClusterStatus, NodeStatus, Projection } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';

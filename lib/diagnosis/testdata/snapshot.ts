@@ -1,6 +1,6 @@
 import type { NodeSnapshot, ProbeSeen, Snapshot } from '../inference/snapshot.ts';
 
-export const OK: ProbeSeen = { outcome: 'ok', error: null };
+const OK: ProbeSeen = { outcome: 'ok', error: null };
 
 /** Peers still hear from a node if only the monitor fails on its name, its certificate or its path. */
 const isHeard = ({ isReporting, probes }: Partial<NodeSnapshot> = {}): boolean =>

@@ -25,7 +25,7 @@ export const isBad = (node: NodeStatus): boolean =>
 
 const badSince = ({ since, conditionsSince = since }: NodeStatus): Ms => conditionsSince;
 
-export const membersOf = ({ nodes }: Projection, { members }: ClusterStatus): NodeStatus[] =>
+const membersOf = ({ nodes }: Projection, { members }: ClusterStatus): NodeStatus[] =>
   members.flatMap(({ node }) => nodes.get(node) ?? []);
 
 /** Whether all that is wrong with a cluster is the margin of a dependency, which has its own incident. */

@@ -23,7 +23,7 @@ const observation = z.object({
   observer: z.string(),
   quote: z.string().optional(),
 });
-/** The output of `diagnosis/ranking`, parsed from JSON. */
+/** The output of `diagnosis/inference/ranking`, parsed from JSON. */
 const ranking = z.object({
   certainty: z.enum(['certain', 'inferred']),
   alike: z.array(z.string()),

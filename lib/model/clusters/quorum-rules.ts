@@ -71,3 +71,5 @@ export const QUORUM: Readonly<Record<QuorumRule, QuorumTraits>> = {
   component: { ...VOTERS, isByView: true, hasLeader: 'never' },
   view: { ...VOTERS, isByView: true, hasLeader: 'sometimes', mayReturnWritable: true },
 };
+
+export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import type { Body } from '#lib/consensus/readings/rules.ts';
 import type { GroupSeen } from '#lib/model/clusters/reading.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 import type { LimitSeen } from '#lib/model/risks/limit.ts';
 
 /** Followers respond to the leader every second, and elect another after four to nine without it. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 import type { Body } from '#lib/consensus/readings/rules.ts';
-import { majorityOf } from '#lib/consensus/view/quorum/quorum.ts';
 import type { FieldValue, GroupSeen } from '#lib/model/clusters/reading.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 
 /** RabbitMQ writes an empty text for a value that it lacks. */
 const nodes = z.array(z.string()).optional().catch(undefined);

@@ -1,6 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 
-import { conditionReason, downReason, failingReason } from '#lib/consensus/verdict/node-sentences.ts';
+import { conditionReason, downReason, failingReason } from '#lib/consensus/findings/sentences/nodes.ts';
 import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import { CHECK_NEEDS_LOGIN, CLUSTER_DEGRADED, MEMBER_UNREADABLE } from '../alerts.ts';
 import { reported } from '../facts.ts';

@@ -3,7 +3,7 @@ import { LOSS_REPORTED_MS } from '#lib/model/clusters/data-loss.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 
 import { isStrings } from '#lib/consensus/readings/statement.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import type { FindingAlert } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';

@@ -7,9 +7,9 @@ import {
   elsewhereReason,
   maintenanceWording,
   placeWording,
-} from '#lib/consensus/verdict/node-sentences.ts';
-import { missingWording, unknownLeaderWording } from '#lib/consensus/verdict/vote-sentences.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+} from '#lib/consensus/findings/sentences/nodes.ts';
+import { missingWording, unknownLeaderWording } from '#lib/consensus/findings/sentences/votes.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { MEMBERS_MISSING, NO_LEADER, WRITES_SLOW } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, impact, unexplained } from '../kind.ts';

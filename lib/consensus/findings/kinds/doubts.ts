@@ -1,6 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { CLUSTER_UNKNOWN } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { about, doubt } from '../kind.ts';

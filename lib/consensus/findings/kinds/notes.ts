@@ -1,7 +1,7 @@
 import { message } from '#lib/messages/message.ts';
 
 import { CHURN } from '#lib/consensus/history/leader-changes.ts';
-import { groupNames } from '#lib/consensus/verdict/group-sentences.ts';
+import { groupNames } from '#lib/consensus/findings/sentences/groups.ts';
 import { MEMBERS_MISSING } from '../alerts.ts';
 import { writesShow } from '../clients.ts';
 import { dependenciesThatAre } from '../dependencies.ts';

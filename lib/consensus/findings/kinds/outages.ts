@@ -1,10 +1,10 @@
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { leaderlessGroupsWording } from '#lib/consensus/verdict/group-sentences.ts';
-import { replicasDownWording } from '#lib/consensus/verdict/node-sentences.ts';
-import { noLeaderWording, quorumLostWording } from '#lib/consensus/verdict/vote-sentences.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { leaderlessGroupsWording } from '#lib/consensus/findings/sentences/groups.ts';
+import { replicasDownWording } from '#lib/consensus/findings/sentences/nodes.ts';
+import { noLeaderWording, quorumLostWording } from '#lib/consensus/findings/sentences/votes.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { GROUPS_WITHOUT_LEADER, NO_LEADER, QUORUM_LOST, WRITES_FAILING } from '../alerts.ts';
 import { isStallLocal, requestsShow, writesShow } from '../clients.ts';
 import { lastedMs, reported } from '../facts.ts';

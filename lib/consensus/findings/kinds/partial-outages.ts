@@ -1,7 +1,7 @@
 import { message } from '#lib/messages/message.ts';
 
-import { leaderlessGroupsWording } from '#lib/consensus/verdict/group-sentences.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { leaderlessGroupsWording } from '#lib/consensus/findings/sentences/groups.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { GROUPS_WITHOUT_LEADER, WRITES_FAILING } from '../alerts.ts';
 import { failingMembers, requestsShow, writesShow } from '../clients.ts';
 import { reported } from '../facts.ts';

@@ -2,8 +2,8 @@ import { message } from '#lib/messages/message.ts';
 import type { Refusal, RefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { affected } from '#lib/consensus/verdict/group-sentences.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { affected } from '#lib/consensus/findings/sentences/groups.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { WRITES_FAILING } from '../alerts.ts';
 import { reported } from '../facts.ts';
 import { refusalsOf } from '../groups.ts';

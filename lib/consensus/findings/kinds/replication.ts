@@ -1,8 +1,8 @@
 import { message } from '#lib/messages/message.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
-import { behindReason } from '#lib/consensus/verdict/group-sentences.ts';
-import { failingReason } from '#lib/consensus/verdict/node-sentences.ts';
+import { behindReason } from '#lib/consensus/findings/sentences/groups.ts';
+import { failingReason } from '#lib/consensus/findings/sentences/nodes.ts';
 import { isSetAside } from '#lib/consensus/view/members/set-aside.ts';
 import { CLUSTER_DEGRADED, MEMBER_UNREADABLE, NO_LEADER } from '../alerts.ts';
 import { reported } from '../facts.ts';

@@ -2,15 +2,15 @@ import { message } from '#lib/messages/message.ts';
 import { explainingMaintenance } from '#lib/model/clusters/finding.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { lostDependencyWording } from '#lib/consensus/verdict/dependency-sentences.ts';
-import { replicasDownWording } from '#lib/consensus/verdict/node-sentences.ts';
+import { lostDependencyWording } from '#lib/consensus/findings/sentences/dependencies.ts';
+import { replicasDownWording } from '#lib/consensus/findings/sentences/nodes.ts';
 import {
   missingWording,
   noLeaderWording,
   noSpareWording,
   quorumLostWording,
-} from '#lib/consensus/verdict/vote-sentences.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+} from '#lib/consensus/findings/sentences/votes.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import {
   CLUSTER_DEGRADED,
   MEMBERS_MISSING,

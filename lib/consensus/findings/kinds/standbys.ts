@@ -1,6 +1,6 @@
 import { message } from '#lib/messages/message.ts';
 
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import type { Standby } from '#lib/consensus/view/standby.ts';
 import type { Facts } from '../facts.ts';
 import { cause, impact } from '../kind.ts';

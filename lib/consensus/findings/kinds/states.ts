@@ -6,7 +6,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { CLUSTER_DEGRADED, WRITES_FAILING } from '../alerts.ts';
 import { lastedMs, reported } from '../facts.ts';
 import type { Facts } from '../facts.ts';

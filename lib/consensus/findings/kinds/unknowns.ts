@@ -1,9 +1,9 @@
 import { message } from '#lib/messages/message.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { failingReason, unheardWording } from '#lib/consensus/verdict/node-sentences.ts';
-import { unknownLeaderWording } from '#lib/consensus/verdict/vote-sentences.ts';
-import { worded } from '#lib/consensus/verdict/wording.ts';
+import { failingReason, unheardWording } from '#lib/consensus/findings/sentences/nodes.ts';
+import { unknownLeaderWording } from '#lib/consensus/findings/sentences/votes.ts';
+import { worded } from '#lib/consensus/findings/sentences/wording.ts';
 import { CHECK_NEEDS_LOGIN, CLUSTER_UNKNOWN } from '../alerts.ts';
 import { unreachableWriters, writesShow } from '../clients.ts';
 import { lastedMs, reported } from '../facts.ts';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { NodeState, Role } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import type { LeadershipPolicy } from './leadership-policy.ts';
+import type { LeadershipPolicy } from '#lib/consensus/readings/adapter.ts';
 import { createJudgedView } from '#lib/consensus/testdata/judged-view.ts';
 
 const NODES = ['a', 'b', 'c'];

@@ -1,3 +1,4 @@
+import type { LeadershipPolicy } from '#lib/consensus/readings/adapter.ts';
 import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { QuorumRule } from '#lib/model/clusters/node.ts';
 
@@ -60,7 +61,7 @@ const PRIMARY = {
 
 const asStated: Policy['follow'] = (statements) => statements;
 
-const ALL = {
+export const POLICIES: Readonly<Record<LeadershipPolicy, Policy>> = {
   /** The members elect it, and each of them names it. */
   named: { ...ELECTED, follow: asStated, followsStopped: 'election-timeout', hasOneLog: true },
   /** As `named`, but members name one that has stopped until they elect another. */
@@ -123,7 +124,4 @@ const ALL = {
     hasLeader: false,
     hasKnownVoters: false,
   },
-} as const satisfies Record<string, Policy>;
-
-export type LeadershipPolicy = keyof typeof ALL;
-export const POLICIES: Readonly<Record<LeadershipPolicy, Policy>> = ALL;
+};

@@ -3,9 +3,9 @@ import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { ClusterState } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 
 import type { Checked } from '../clients/check-log.ts';
-import { majorityOf } from '../quorum/quorum.ts';
 
 /** The ids of another group may not have been resolved to nodes. */
 const isCalled = ({ node, memberId }: Statement, name: string | null): boolean =>

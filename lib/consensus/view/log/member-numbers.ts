@@ -1,4 +1,4 @@
-import type { MemberReports } from '#lib/consensus/readings/member-reports.ts';
+import type { MemberReports } from '#lib/consensus/view/member-reports.ts';
 import { integer } from '#lib/consensus/readings/statement.ts';
 import type { Statement } from '#lib/consensus/readings/statement.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';

@@ -1,9 +1,8 @@
 import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { ClusterSize } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
-
-import { majorityOf } from '../quorum/quorum.ts';
 
 /** A member stops when it is removed. If it is still listed this long after it stopped, it had failed. */
 export const STILL_LISTED_MS: Ms = 1500;

@@ -1,15 +1,14 @@
-import type { MemberReports } from '#lib/consensus/readings/member-reports.ts';
+import type { MemberReports } from '#lib/consensus/view/member-reports.ts';
 import { dissenters, rosterByRole, rosterOf, sameSet } from '#lib/consensus/readings/statement.ts';
 import type { Roster, Statement } from '#lib/consensus/readings/statement.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
 import { isMembers } from '#lib/model/clusters/reading.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
-import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+import { majorityOf, QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { majorityOf } from '../quorum/quorum.ts';
-import type { VoterGroups } from '../quorum/voter-groups.ts';
+import type { VoterGroups } from '#lib/consensus/readings/voter-groups.ts';
 
 /** Follows who belongs to a group, by the reports of its members. */
 export interface Membership {

@@ -3,12 +3,12 @@ import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
 import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
 import { compareTerm, sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 
 import { resolveLeader } from '../leader/claims.ts';
 import type { Leadership, LeadershipInput } from '../leader/claims.ts';
-import { majorityOf } from './quorum.ts';
 import type { VoterLiveness } from './quorum.ts';
-import { groupsMargin } from './voter-groups.ts';
+import { groupsMargin } from '#lib/consensus/readings/voter-groups.ts';
 
 /**
  * A group in which the members that can exchange messages form a component, with a new view whenever one joins or leaves. The

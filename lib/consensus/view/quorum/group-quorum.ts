@@ -3,15 +3,15 @@ import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
 import type { NodeId, NodeState, QuorumRule } from '#lib/model/clusters/node.ts';
 import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
 import { sameTerm } from '#lib/model/clusters/term.ts';
-import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+import { majorityOf, QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import type { Leadership } from '../leader/claims.ts';
 import { componentQuorum } from './component.ts';
-import { covering, createQuorum, failoverQuorum, majorityOf } from './quorum.ts';
+import { covering, createQuorum, failoverQuorum } from './quorum.ts';
 import type { Server, VoterLiveness } from './quorum.ts';
 import { refusalOf } from './refusals.ts';
 import type { Replicas } from '../partitions/replica-sets.ts';
-import type { VoterGroups } from './voter-groups.ts';
+import type { VoterGroups } from '#lib/consensus/readings/voter-groups.ts';
 import { withLimits } from './write-limits.ts';
 import type { LimitedQuorum } from './write-limits.ts';
 import type { WriteRules } from './write-rules.ts';

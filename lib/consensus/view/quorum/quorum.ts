@@ -1,10 +1,9 @@
 import type { BrokenLink, QuorumStatus } from '#lib/events/projection.ts';
 import type { NodeId, NodeState } from '#lib/model/clusters/node.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 
-import { groupsMargin } from './voter-groups.ts';
-import type { VoterGroups } from './voter-groups.ts';
-
-export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
+import { groupsMargin } from '#lib/consensus/readings/voter-groups.ts';
+import type { VoterGroups } from '#lib/consensus/readings/voter-groups.ts';
 
 /** How many voters a quorum needs, at least. */
 export const quorumSizeOf = (voters: number, groups: VoterGroups | null): number =>

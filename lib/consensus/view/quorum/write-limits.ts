@@ -1,9 +1,8 @@
 import type { QuorumStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
+import { majorityOf, QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 
 import type { GroupQuorumInput } from './group-quorum.ts';
-import { majorityOf } from './quorum.ts';
 import type { Shard } from './write-rules.ts';
 
 /** Something besides votes that writes depend on: a writer and some others, of which a number must be left. */

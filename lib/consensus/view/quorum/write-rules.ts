@@ -5,8 +5,7 @@ import { isShards } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
 import { isRefusalReason } from '#lib/model/clusters/write-refusal.ts';
 import type { RefusalReason } from '#lib/model/clusters/write-refusal.ts';
-
-import { majorityOf } from './quorum.ts';
+import { majorityOf } from '#lib/model/clusters/quorum-rules.ts';
 
 /** A member that takes writes, and those that replicate them. */
 export interface Shard {

@@ -6,13 +6,13 @@ import { sameTerm } from '#lib/model/clusters/term.ts';
 import type { Term } from '#lib/model/clusters/term.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { POLICIES } from '../view/leader/leadership-policy.ts';
-import type { ViewOptions } from '../view/view.ts';
-import { createAliases } from './aliases.ts';
-import { NO_STATEMENTS, eligibleStatements } from './eligible-statements.ts';
-import { createReadings } from './readings.ts';
-import { claimOf, statementOf, text } from './statement.ts';
-import type { Statement } from './statement.ts';
+import { POLICIES } from './leader/leadership-policy.ts';
+import type { ViewOptions } from './view.ts';
+import { createAliases } from '../readings/aliases.ts';
+import { NO_STATEMENTS, eligibleStatements } from '../readings/eligible-statements.ts';
+import { createReadings } from '../readings/readings.ts';
+import { claimOf, statementOf, text } from '../readings/statement.ts';
+import type { Statement } from '../readings/statement.ts';
 
 /** Everything that the members of a group have reported about themselves and each other. */
 export interface MemberReports {

@@ -4,8 +4,8 @@ import { CONDITION_FLAGS, conditionText } from '#lib/model/clusters/node-conditi
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import type { Text } from '#lib/model/text.ts';
 
-import type { Facts } from '../findings/facts.ts';
-import type { Evidence, NamedEvidence } from '../findings/kind.ts';
+import type { Facts } from '../facts.ts';
+import type { Evidence, NamedEvidence } from '../kind.ts';
 import { worded } from './wording.ts';
 import type { Wording } from './wording.ts';
 

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 
 import { renderText } from '#lib/messages/render.ts';
 
-import { statusOf } from '../testdata/judged.ts';
-import type { Case } from '../testdata/judged.ts';
+import { statusOf } from '#lib/consensus/testdata/judged.ts';
+import type { Case } from '#lib/consensus/testdata/judged.ts';
 import { detailOf, headlineOf } from './wording.ts';
 
 const said = (given: Case, more = {}): string[] => {

@@ -1,8 +1,8 @@
 import type { QuorumStatus } from '#lib/events/projection.ts';
 import { message } from '#lib/messages/message.ts';
 
-import type { ReportedFacts } from '../findings/facts.ts';
-import { reachOf } from '../view/quorum/reach.ts';
+import type { ReportedFacts } from '../facts.ts';
+import { reachOf } from '#lib/consensus/view/quorum/reach.ts';
 import { worded } from './wording.ts';
 import type { Wording } from './wording.ts';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';

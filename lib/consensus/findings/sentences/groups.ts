@@ -3,9 +3,9 @@ import type { GroupState } from '#lib/model/clusters/replication-group.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { Text } from '#lib/model/text.ts';
 
-import type { ReportedFacts } from '../findings/facts.ts';
-import type { Evidence } from '../findings/kind.ts';
-import type { GroupsSummary } from '../view/partitions/replication-groups.ts';
+import type { ReportedFacts } from '../facts.ts';
+import type { Evidence } from '../kind.ts';
+import type { GroupsSummary } from '#lib/consensus/view/partitions/replication-groups.ts';
 import { worded } from './wording.ts';
 import type { Wording } from './wording.ts';
 

@@ -3,6 +3,7 @@ import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Cause, CauseKind } from './cause.ts';
+import { SILENT_KINDS } from './recovery.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Causes that the error of a probe can show by itself. */
@@ -38,8 +39,6 @@ const isOutdated = ({ kind, subjects }: Cause, nodes: Projection['nodes']): bool
   kind === 'rejected' &&
   subjects.every((id) => nodes.get(id)?.state === 'up' && nodes.get(id)?.conditions === undefined);
 
-/** Causes that silence a node for everyone, including its peers. */
-const SILENCING: readonly CauseKind[] = ['frozen', 'host-gone', 'cut-off'];
 /** The phases of a crash loop. Their advice, a restart, wouldn't help. */
 const PHASES: readonly CauseKind[] = ['process-gone', 'restart', 'crash-loop'];
 /** Two outages make a node unstable, but may well be two separate faults. */
@@ -64,10 +63,9 @@ export const isRefuted = (cause: Cause, nodes: Projection['nodes'], seen: Snapsh
     subjects.every(isMaintained) ||
     (PHASES.includes(kind) && subjects.every((node) => isLooping(node, now))) ||
     // A node that a peer still hears is neither frozen nor down: the fault lies between it and the monitor.
-    (SILENCING.includes(kind) && subjects.some((node) => node?.flags.includes('withheld'))) ||
+    (SILENT_KINDS.includes(kind) && subjects.some((node) => node?.flags.includes('withheld'))) ||
     // One cause is likelier than several frozen processes, but a host that takes connections is neither gone nor cut off.
-    (kind !== 'frozen' &&
-      SILENCING.includes(kind) &&
+    ((kind === 'host-gone' || kind === 'cut-off') &&
       seen.nodes.some(({ id, accepts }) => accepts === true && cause.subjects.includes(id)))
   );
 };

@@ -1,3 +1,4 @@
+import type { Group } from '#lib/consensus/group.ts';
 import { clocksOf } from '#lib/detection/nodes/clocks.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { EventDraft, JsonObject } from '#lib/model/event.ts';
@@ -16,6 +17,8 @@ import { named, subjectsIn } from './explain/account.ts';
 import { gather, isSkewed, scopeOf } from './inference/gather.ts';
 import { correctionOf, inferencesOf } from './inference/sentences.ts';
 import type { Wording } from './inference/sentences.ts';
+import { inferOnChange } from './inference/infer.ts';
+import type { infer } from './inference/infer.ts';
 import { observationsOf } from './inference/monitored.ts';
 import { NO_MEMORY, observe } from './inference/observe.ts';
 import type { Memory, Observation } from './inference/observe.ts';
@@ -37,6 +40,7 @@ export const MAX_MEMBERS = 60;
 interface Patient {
   memory: Memory;
   diagnosis: Diagnosis;
+  readonly infer: typeof infer;
   /** Whether a diagnosis was emitted that hasn't ended yet. */
   isReported: boolean;
   /** The log lines and failed requests that it has considered. They often arrive later than it is made. */
@@ -162,6 +166,7 @@ export const createDiagnoser = (state: MonitorState) => {
     const patient = patients.get(cluster.id) ?? {
       memory: NO_MEMORY,
       diagnosis: [],
+      infer: inferOnChange(),
       isReported: cluster.diagnosis !== undefined,
       quoted: new Set(),
       faultyAt: new Map(),
@@ -171,7 +176,7 @@ export const createDiagnoser = (state: MonitorState) => {
     patient.memory = memory;
     if (isWell) return [];
     const snapshots = [snapshot, ...witnessedSnapshots(state, snapshot, at.mono)];
-    const { diagnosis, ended } = diagnose(patient.diagnosis, snapshots, at.wall);
+    const { diagnosis, ended } = diagnose(patient.diagnosis, snapshots, at.wall, patient.infer);
     patient.diagnosis = diagnosis;
     if (!snapshot.monitor.canaryAnswers) return []; // an offline monitor learns nothing new
     const before = cluster.diagnosis ?? null;
@@ -220,7 +225,7 @@ export const createDiagnoser = (state: MonitorState) => {
     isBusy: (): boolean => waiting.length > 0,
     /**
      * Call this often: it evaluates every two seconds and otherwise does nothing.
-     * @param most how many clusters it may observe in this call
+     * @param most after about how many members this call returns
      * @returns the events to emit
      */
     evaluate: (at: Instant, most = Infinity): readonly EventDraft[] => {
@@ -230,10 +235,13 @@ export const createDiagnoser = (state: MonitorState) => {
         evaluatedAt = at.mono;
         beginRound();
       }
-      const groups = waiting
-        .splice(0, most)
-        .flatMap((id) => state.groups.get(id) ?? [])
-        .filter((group) => !wellAsOf.has(group.outlook() ?? group));
+      const groups: Group[] = [];
+      for (let members = 0; members < most && waiting.length > 0; members += 1) {
+        const group = state.groups.get(waiting.shift() ?? '');
+        if (group === undefined || wellAsOf.has(group.outlook() ?? group)) continue;
+        groups.push(group);
+        members += group.plan.members.length;
+      }
       if (groups.length === 0) return [];
       clockOf ??= clocksOf(state.nodes.values(), at);
       return observationsOf(state, at, groups, clockOf).flatMap((observation) => {

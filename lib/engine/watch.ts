@@ -73,7 +73,8 @@ export interface MainForWatch {
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const STOP_MS = 1000;
-const DIAGNOSED_PER_STEP = 5;
+/** In members. */
+const DIAGNOSED_PER_STEP = 20;
 
 const countsOf = (loopCounters: SharedArrayBuffer): Record<string, number> =>
   Object.fromEntries(OTHERS.map((name) => [name, loopCountOf(loopCounters, name)]));

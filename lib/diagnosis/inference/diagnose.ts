@@ -105,10 +105,11 @@ export const diagnose = (
   before: Diagnosis,
   snapshots: readonly Snapshot[],
   at: Ms,
+  find = infer,
 ): { readonly diagnosis: Diagnosis; readonly ended: readonly Ended[] } => {
   const atoms = gather(snapshots);
   const known = new Map(before.map((followed) => [keyOf(followed.cause), followed]));
-  const found = infer(scopeOf(snapshots), atoms).map((finding): Followed => {
+  const found = find(scopeOf(snapshots), atoms).map((finding): Followed => {
     const same = known.get(keyOf(finding.cause));
     const since = restartedAt(finding.cause, snapshots, at) ?? beganAt(finding.cause, before, snapshots, at);
     return { ...finding, since, isConfirmed: same !== undefined, isMissing: false };

@@ -92,3 +92,13 @@ export const infer = (scope: Scope, atoms: readonly Atom[]): ChosenCause[] => {
     .map(findingOf)
     .toSorted((a, b) => b.gainDb - a.gainDb || byText(keyOf(a.cause), keyOf(b.cause)));
 };
+
+/** Like `infer`, but repeats its last result while the evidence is the same, as it is for most of an outage. */
+export const inferOnChange = (): typeof infer => {
+  let last: { readonly key: string; readonly causes: ChosenCause[] } | undefined;
+  return (scope, atoms) => {
+    const key = JSON.stringify([scope, atoms]);
+    if (last?.key !== key) last = { key, causes: infer(scope, atoms) };
+    return last.causes;
+  };
+};

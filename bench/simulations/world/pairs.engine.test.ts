@@ -7,7 +7,11 @@ import { pairText, playPair } from './pairs.ts';
 import { World } from './world.ts';
 
 test('with two faults, each named cause is worth repairing, no step does harm, and all surfaces agree', async () => {
-  const outcomes = await Array.fromAsync({ length: 40 }, (_, i) => playPair(i + 1));
+  // With a wrong clock, a link that costs nothing, and a member that only some peers and not the monitor reach.
+  const rare = [68, 138, 237, 643];
+  const outcomes = await Array.fromAsync([...Array.from({ length: 36 }, (_, i) => i + 1), ...rare], (seed) =>
+    playPair(seed),
+  );
   assert.deepEqual(outcomes.filter(({ mistakes }) => mistakes.length > 0).map(pairText), []);
   assert.ok(outcomes.some(({ causes }) => causes > 1));
 });

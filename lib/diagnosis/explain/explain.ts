@@ -6,7 +6,7 @@ import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.
 import { effectOf, findingsIn, isRemark } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 
-import { isBad } from '../troubles/troubles.ts';
+import { isBad, isSilent } from '../troubles/troubles.ts';
 import { subjectsIn } from './account.ts';
 import type { Account } from './account.ts';
 import { inferredAccounts } from './inferred.ts';
@@ -41,6 +41,10 @@ interface Scope {
   readonly failed: readonly NodeStatus[];
   readonly matters: (id: NodeId) => boolean;
 }
+
+/** Whether nobody hears a node, which is why its links seem broken. */
+const isUnheard = (node: NodeStatus | undefined): boolean =>
+  node !== undefined && isSilent(node) && !node.flags.includes('withheld');
 
 /** The faults whose repair would lessen the impact. The verdict has asked the model of the quorum, and marked the rest. */
 const scopeOf = (cluster: ClusterStatus, nodeOf: NodeLookup): Scope => {
@@ -118,7 +122,7 @@ const faultsIn = (
     cluster,
     judged.all.find(({ kind, step }) => kind === 'links' && step !== null),
     (...ends) =>
-      ends.some((id) => isRooted(id) || ['down', 'suspect'].includes(nodeOf(id)?.state ?? '')) ||
+      ends.some((id) => isRooted(id) || isUnheard(nodeOf(id))) ||
       inferred.some(({ subjects }) => ends.every((id) => subjects.includes(id))),
   );
   const faults = [...place, ...judged.leading, ...inferred, ...probed, ...links, ...judged.further];

@@ -99,10 +99,10 @@ const atPort = (target: ProbeTarget, port: number): ProbeTarget =>
     ? { ...target, url: target.url.replace(/:\d+\//, `:${port}/`) }
     : { ...target, port, ...('others' in target ? { others: [] } : {}) };
 
-/** Whether an answer shows that a request hangs. A client check that wasn't sent has no body, and shows nothing. */
-const isFailure = ({ target }: ProbeSpec, { outcome, error, body }: ProbeAnswer): boolean =>
+/** Whether an answer shows that a request hangs. A client check that wasn't sent has no result, and shows nothing. */
+const isFailure = ({ target }: ProbeSpec, { outcome, error, result }: ProbeAnswer): boolean =>
   target.kind === 'client'
-    ? body !== null && /no (?:answer|connection) in time/.test(error ?? '')
+    ? result !== undefined && /no (?:answer|connection) in time/.test(error ?? '')
     : outcome === 'timeout';
 
 /** Watches one member with all its endpoints, its client checks, and the search for its peers. */
@@ -209,7 +209,7 @@ for (const system of SYSTEMS)
       // The read shares its place with the write, whose failure is then the one that is shown.
       if (endpoint === 'client' && hasWrite) continue;
       // The first write may find a read under way that isn't overdue yet.
-      const shown = answers.filter(({ body }, i) => i > 0 || endpoint !== 'write' || body !== null);
+      const shown = answers.filter(({ result }, i) => i > 0 || endpoint !== 'write' || result !== undefined);
       const wrong = shown.filter((answer) => !isFailure(spec, answer));
       assert.deepEqual(
         wrong.map(({ at, outcome, error }) => `${at} ${outcome} ${error}`),

@@ -89,6 +89,24 @@ test('a group that is too large for the diagnosis is explained by its probes', (
   );
 });
 
+test('a few silent nodes in a zone that works aren’t blamed on its power', () => {
+  const certainty = { kind: 'inferred', confidence: 0.99 } as const;
+  for (const probed of [{}, { accepts: false }]) {
+    const nodes = Array.from({ length: 100 }, (_, i): NodeStatus => ({
+      ...{ id: `n${i}`, name: `n${i}`, labels: { zone: 'a' }, flags: [], since: 0, certainty, ...probed },
+      ...{ state: i < 3 ? 'down' : 'up', incarnation: { id: null, startedAt: null } },
+    }));
+    const members = nodes.map(({ id, state, labels }) => ({ node: id, state, labels, readError: null }));
+    const { next } = explain(plainGroup('web', 'heartbeats', members, null, 0), (id) =>
+      nodes.find((node) => node.id === id),
+    );
+    assert.match(
+      renderText(next ?? assert.fail(), 'en'),
+      /^Next: (?:bring back|check the hosts of) n0, n1, n2/,
+    );
+  }
+});
+
 test('it takes three long outages to be called a crash loop', () => {
   const job = playJob(jobWith());
   job.run(60);

@@ -51,6 +51,10 @@ const wordsFor = (kind: Kind, nodes: readonly NodeStatus[], since: Ms, isJob: bo
   const place = sharedPlace(nodes);
   const [{ failure, conditions: [worst] = [] } = {}] = nodes;
   const restart = restarting(message('next.restart', params), nodes);
+  // The rest of their place may work, so it shortens the sentence, but says nothing about the step.
+  const byPlace = (own: Text): Text[] => [
+    place === null ? own : message('incident.place', { ...params, place }),
+  ];
   switch (kind) {
     case 'failing':
       return [
@@ -58,24 +62,13 @@ const wordsFor = (kind: Kind, nodes: readonly NodeStatus[], since: Ms, isJob: bo
         asStep(message(failure === undefined ? 'next.logs' : stepFor(failure, isJob), params)),
       ];
     case 'process-gone':
-      return [
-        [
-          place === null
-            ? message('cause.process-gone.refused', params)
-            : message('incident.place', { ...params, place }),
-        ],
-        restart,
-      ];
+      return [byPlace(message('cause.process-gone.refused', params)), restart];
     case 'frozen':
       return [[message('cause.frozen', params)], restart];
     case 'unreachable':
-      return place === null
-        ? [[message('cause.unreachable', params)], starting(message('next.host', params))]
-        : [[message('incident.place', { ...params, place })], starting(message('next.zone'))];
+      return [byPlace(message('cause.unreachable', params)), starting(message('next.host', params))];
     case 'silent':
-      return place === null
-        ? [[message('incident.nodes', params)], starting(message('next.bring-back', params))]
-        : [[message('incident.place', { ...params, place })], starting(message('next.zone'))];
+      return [byPlace(message('incident.nodes', params)), starting(message('next.bring-back', params))];
     case 'suspect':
       return [
         [

@@ -55,7 +55,8 @@ export const searchCommand = (
 ): string[] => {
   const { name, address, folder } = member;
   const config = path.join(folder, 'config');
-  const [data, logs] = [path.join(folder, 'data'), path.join(folder, 'logs')];
+  // Its log files repeat its output, and stay off a disk that may be full.
+  const [data, logs] = [path.join(folder, 'data'), `${folder}-log-files`];
   for (const each of [config, data, logs]) mkdirSync(each, { recursive: true });
   mkdirSync(path.join(HOME, 'plugins'), { recursive: true }); // conda-forge leaves out empty folders
   copyFileSync(path.join(HOME, 'config/log4j2.properties'), path.join(config, 'log4j2.properties'));
@@ -81,7 +82,7 @@ export const searchCommand = (
   };
   for (const [file, text] of Object.entries(texts)) writeFileSync(path.join(config, file), text);
   if (AS_NOBODY.length > 0) {
-    execFileSync('chown', ['-R', '65534', folder]);
+    execFileSync('chown', ['-R', '65534', folder, logs]);
     execFileSync('chmod', ['755', path.dirname(folder)]);
   }
   const prefix = IS_ELASTIC ? 'ES' : 'OPENSEARCH';

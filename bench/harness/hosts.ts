@@ -10,7 +10,7 @@ import { freeSubnet } from './ports.ts';
 /** A host for one member: a network namespace on a common bridge, or only an address of its own on loopback. */
 export interface Host {
   readonly address: string;
-  /** Starts a program, and again after a failure, as a service manager does. Its output goes to a file in `folder`. */
+  /** Starts a program, and again after a failure, as a service manager does. Its output goes to a file: see `OutputFolder`. */
   start(command: readonly string[], folder: string): void;
   /** Sends a signal to all processes on this host, or those with `folder` in their arguments, and waits until killed ones are gone. */
   signal(signal: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT', folder?: string): Promise<void>;
@@ -30,6 +30,9 @@ export interface Hosts {
   readonly reconnect: () => void;
   stop(): Promise<void>;
 }
+
+/** Where the output of a program goes, given the folder in which it runs. */
+type OutputFolder = (folder: string) => string;
 
 const MARK = 'QUORATE_HOST';
 export const NFT = '/usr/sbin/nft';
@@ -66,14 +69,19 @@ const pidsWhere = (belongs: (pid: string) => boolean): number[] =>
 const RESTART_MS = 1000;
 const JVM_TERMINATED = 143;
 
-const createHost = (address: string, enter: readonly string[], belongs: (pid: string) => boolean): Host => {
+const createHost = (
+  address: string,
+  enter: readonly string[],
+  belongs: (pid: string) => boolean,
+  outputOf: OutputFolder,
+): Host => {
   const restarts = new Set<NodeJS.Timeout>();
   /** Some programs exit with an error when they are told to stop. */
   let stops = 0;
   const start: Host['start'] = (command, folder) => {
     const [program = '', ...args] = [...enter, ...command];
     const stopsBefore = stops;
-    const output = openSync(path.join(folder, `${path.basename(command[0] ?? '')}.log`), 'a');
+    const output = openSync(path.join(outputOf(folder), `${path.basename(command[0] ?? '')}.log`), 'a');
     const child = spawn(program, args, {
       cwd: folder,
       stdio: ['ignore', output, output],
@@ -123,12 +131,12 @@ const createHost = (address: string, enter: readonly string[], belongs: (pid: st
   };
 };
 
-const onLoopback = async (count: number): Promise<Hosts> => {
+const onLoopback = async (count: number, outputOf: OutputFolder): Promise<Hosts> => {
   const net = await freeSubnet();
   const all = Array.from({ length: count }, (_, i) => {
     const address = `${net}.${i + 1}`;
     const marked = new RegExp(`(?:${MARK}=|redis-server )${address.replaceAll('.', '[.]')}\\D`);
-    return createHost(address, [], (pid) => marked.test(startOf(pid)));
+    return createHost(address, [], (pid) => marked.test(startOf(pid)), outputOf);
   });
   return {
     all,
@@ -146,7 +154,7 @@ const run = (line: string): void => {
 /** Each run uses the next subnet, so that no connection of an earlier cluster is left. */
 let subnet = 0;
 
-const inNamespaces = async (count: number): Promise<Hosts> => {
+const inNamespaces = async (count: number, outputOf: OutputFolder): Promise<Hosts> => {
   subnet += 1;
   run('ip link set lo up');
   const bridge = `br${subnet}`;
@@ -168,7 +176,7 @@ const inNamespaces = async (count: number): Promise<Hosts> => {
     run(`ip link set h${subnet}-${i} master ${bridge} up`);
     run([...enter, 'ip', 'addr', 'add', `${address}/24`, 'dev', 'eth0'].join(' '));
     for (const link of ['eth0', 'lo']) run([...enter, 'ip', 'link', 'set', link, 'up'].join(' '));
-    all.push(createHost(address, enter, (other) => other !== String(pid) && netOf(other) === net));
+    all.push(createHost(address, enter, (other) => other !== String(pid) && netOf(other) === net, outputOf));
   }
   const repairs: (() => void)[] = [];
   /** Lets a host receive nothing from some others. */
@@ -196,5 +204,7 @@ const inNamespaces = async (count: number): Promise<Hosts> => {
 };
 
 /** Hosts in namespaces if this process has its own, else on loopback. */
-export const createHosts = async (count: number): Promise<Hosts> =>
-  isInNamespace() ? inNamespaces(count) : onLoopback(count);
+export const createHosts = async (
+  count: number,
+  outputOf: OutputFolder = (folder) => folder,
+): Promise<Hosts> => (isInNamespace() ? inNamespaces(count, outputOf) : onLoopback(count, outputOf));

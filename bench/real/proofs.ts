@@ -7,7 +7,7 @@ export const REAL_SYSTEMS: Proofs = {
     run: script('real/conformance/main.ts', '--built'),
     does: 'the same faults on every system, judged by its own client; about 25 minutes for each',
     needs: 'root, nft, strace, prometheus-node-exporter, the systems, two idle cores',
-    takes: '[SYSTEM…] [--fault NAME] [--save]',
+    takes: '[SYSTEM…] [--fault NAME] [--save | --responses]',
     isMarkdown: true,
   },
   explanations: {

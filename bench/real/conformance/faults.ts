@@ -28,6 +28,8 @@ export interface Fault extends Expectations {
   readonly appliesTo?: (system: SecuredSystem) => boolean;
   /** It affects single connections, which a replay doesn't have. */
   readonly isUnrecorded?: true;
+  /** It acts on Quorate's word, so it can't be recorded without one. */
+  readonly asksQuorate?: true;
   /** Changes the cluster before Quorate starts. */
   readonly prepare?: (operator: Operator) => Promise<unknown>;
   /** For a fault that begins by itself, or needs a calm cluster. */
@@ -219,6 +221,7 @@ export const FAULTS: readonly Fault[] = [
       'Each member is restarted in a maintenance, as soon as ok-to-stop allows it. A primary that nothing replaces is switched over first. That is harmless.',
     on: 'none',
     mayOnlyPage: [],
+    asksQuorate: true,
     inject: async (_victims, scene) => {
       await restartAll(scene);
       return () => undefined;

@@ -18,6 +18,7 @@ import { LIMIT_FAULT, runLimitTrial } from './limit-trial.ts';
 import type { Finding, Outcome } from './outcome.ts';
 import { readRecordings, writeRecordings } from './recording.ts';
 import type { Recording } from './recording.ts';
+import { recordAgain } from './responses-trial.ts';
 import { readResults, writeResults } from './results.ts';
 import type { Results } from './results.ts';
 import { say, startCluster } from './scene.ts';
@@ -30,6 +31,7 @@ import { runTrial } from './trial.ts';
  *
  * `node bench/real/conformance/main.ts etcd --fault stalled-disk` runs the faults whose names begin so on one system, with Quorate from
  * source. `--built` uses the build. `--save` also stores the results for the manual, and the responses for `replay.engine.test.ts`.
+ * `--responses` only records again, without any Quorate, and takes the faults in the order of the arguments.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -37,12 +39,15 @@ const { values, positionals } = parseArgs({
     fault: { type: 'string', multiple: true },
     built: { type: 'boolean', default: false },
     save: { type: 'boolean', default: false },
+    responses: { type: 'boolean', default: false },
   },
 });
 
 const FOLDER = path.join(import.meta.dirname, 'systems');
 const SYSTEMS = readdirSync(FOLDER).map((file) => path.basename(file, '.ts'));
-const HEAD = ['system', 'fault', 'longest gap in writes', 'with the write check', 'without'];
+const HEAD = values.responses
+  ? ['system', 'fault', 'seconds', 'failed writes', 'log lines']
+  : ['system', 'fault', 'longest gap in writes', 'with the write check', 'without'];
 
 const refuse = (problem: string): never => {
   console.error(problem);
@@ -53,6 +58,10 @@ const starts = values.fault ?? [''];
 if (positionals.some((name) => !SYSTEMS.includes(name))) refuse(`The systems are ${SYSTEMS.join(', ')}.`);
 if (starts.some((start) => ALL.every(({ name }) => !name.startsWith(start))))
   refuse(`--fault takes ${ALL.map(({ name }) => name).join(', ')}.`);
+if (values.save && values.responses) refuse('--responses stores its recordings without --save.');
+const chosen = values.responses
+  ? new Set(starts.flatMap((start) => ALL.filter(({ name }) => name.startsWith(start))))
+  : ALL.filter(({ name }) => starts.some((start) => name.startsWith(start)));
 if (values.save && !values.built) refuse('--save needs --built.');
 enterNamespace(true);
 if (!isInNamespace()) refuse('The suite creates network namespaces. Run it as root.');
@@ -91,6 +100,14 @@ const save = (
   });
 };
 
+/** Replaces one recording. The stored outcome and grade stay. */
+const saveRecording = (file: string, tried: string, { name }: Fault, recording: Recording): void => {
+  writeRecordings(file, { ...readRecordings(file), [name]: recording });
+  const { endMs, writes, logs = [] } = recording;
+  const failed = writes.filter(({ isAccepted }) => !isAccepted);
+  print([tried, name, ...[Math.round(endMs / 1000), failed.length, logs.length].map(String)]);
+};
+
 /** @returns whether all faults were staged, and Quorate was right with the write check */
 const runSystem = async (file: string): Promise<boolean> => {
   const { secured } = (await import(`${FOLDER}/${file}.ts`)) as { secured: Secured }; // each file exports one
@@ -111,22 +128,34 @@ const runSystem = async (file: string): Promise<boolean> => {
   }
   const { program = systemOf(system.id)?.name, variant } = system;
   const tried = `${program} ${versionOf(system)}${variant === undefined ? '' : `, ${variant}`}`;
+  if (values.responses && readResults().get(file)?.tried !== tried) {
+    print([tried, 'skipped: the stored results aren’t of this version']);
+    return false;
+  }
+  const stored = values.responses ? readRecordings(file) : {};
   let isRight = true;
   let cluster: Cluster | null = null;
-  for (const fault of ALL) {
+  for (const fault of chosen) {
     const { name } = fault;
-    if (!starts.some((start) => name.startsWith(start))) continue;
     if ('inject' in fault && fault.appliesTo?.(system) === false) continue;
     try {
-      cluster ??= await startCluster(secured, values.built);
-      const { outcome, recording, isHealthy } = await ('inject' in fault
-        ? runTrial(fault, cluster, values.save && fault.isUnrecorded !== true)
-        : runLimitTrial(cluster));
-      const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
-      print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);
-      if (values.save) save(file, { system: system.id, tried }, fault, outcome, recording);
-      isRight &&= outcome.with.mistakes.length === 0;
-      if (isHealthy) continue;
+      if (values.responses) {
+        const last = stored[name];
+        if (last === undefined || !('inject' in fault) || fault.asksQuorate === true) continue;
+        cluster ??= await startCluster(secured, values.built);
+        if (await recordAgain(fault, cluster, last, (next) => saveRecording(file, tried, fault, next)))
+          continue;
+      } else {
+        cluster ??= await startCluster(secured, values.built);
+        const { outcome, recording, isHealthy } = await ('inject' in fault
+          ? runTrial(fault, cluster, values.save && fault.isUnrecorded !== true)
+          : runLimitTrial(cluster));
+        const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
+        print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);
+        if (values.save) save(file, { system: system.id, tried }, fault, outcome, recording);
+        isRight &&= outcome.with.mistakes.length === 0;
+        if (isHealthy) continue;
+      }
     } catch (cause) {
       console.error(cause);
       print([tried, name, `NOT STAGED: ${messageOf(cause).split('\n')[0]}`]);

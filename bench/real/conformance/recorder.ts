@@ -3,9 +3,11 @@ import { Worker } from 'node:worker_threads';
 import { COMPILE_CACHE } from '#bench/harness/cluster/monitor.ts';
 import type { Write } from '#bench/harness/cluster/write-judge.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import type { Period } from './outcome.ts';
-import type { Listed, Recording, Reset, Response } from './recording.ts';
+import type { Listed, LogLine, Recording, Reset, Response } from './recording.ts';
+import { logsAround } from './shipper.ts';
 
 const BASELINE_MS = 6000;
 
@@ -40,14 +42,14 @@ export const startRecorder = (config: object) => {
   });
   return {
     /** Waits until it has recorded the healthy cluster for a while, and notes the members. */
-    awaitBaseline: async (): Promise<void> => {
-      const isLongEnough = (): boolean => Date.now() - (responses[0]?.sentAt ?? Infinity) > BASELINE_MS;
+    awaitBaseline: async (baselineMs: Ms = BASELINE_MS): Promise<void> => {
+      const isLongEnough = (): boolean => Date.now() - (responses[0]?.sentAt ?? Infinity) > baselineMs;
       await eventually('a baseline is recorded', isLongEnough);
       worker.postMessage(null);
     },
     stop: (): Promise<unknown> => worker.terminate(),
     /** @param fault from its beginning until now */
-    finish: async (fault: Period, writes: readonly Write[]): Promise<Recording> => {
+    finish: async (fault: Period, writes: readonly Write[], logs: readonly LogLine[]): Promise<Recording> => {
       await worker.terminate();
       const zero = fault.from;
       return {
@@ -58,6 +60,7 @@ export const startRecorder = (config: object) => {
         writes: writes
           .filter(({ from }) => from >= began)
           .map(({ from, to, isAccepted }) => ({ from: from - zero, to: to - zero, isAccepted })),
+        logs: logsAround(logs, fault),
       };
     },
   };

@@ -25,6 +25,15 @@ export interface Reset {
   readonly at: Ms;
 }
 
+/** A line of a member's log. */
+export interface LogLine {
+  /** The member's address, as in `Reset`. */
+  readonly host: string;
+  /** When the shipper read it. */
+  readonly at: Ms;
+  readonly line: string;
+}
+
 /** A member as `quorate.yml` lists it. */
 export interface Listed {
   readonly node: string;
@@ -39,6 +48,8 @@ export interface Recording {
   readonly responses: readonly Response[];
   readonly resets: readonly Reset[];
   readonly writes: readonly Write[];
+  /** In the order of time, since the cluster's start, and so with earlier faults. See `logsAround`. Absent: they weren't followed. */
+  readonly logs?: readonly LogLine[];
 }
 
 /** By fault. */

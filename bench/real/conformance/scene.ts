@@ -14,6 +14,8 @@ import { mountDisk } from './injections.ts';
 import { noticesOf, notifyAtOnce } from './notices.ts';
 import { criticalAt, isHealthy } from './outcome.ts';
 import type { Stop, Watched } from './outcome.ts';
+import type { LogLine } from './recording.ts';
+import { logFolderOf, startShipper } from './shipper.ts';
 
 /** What a fault adds to Quorate's configuration. */
 export interface MoreConfig {
@@ -28,6 +30,8 @@ export interface Cluster {
   readonly operator: Operator;
   /** The keys of `write_check`; undefined: the system has none. */
   readonly writeCheck: object | undefined;
+  /** What its members have logged so far. Only the Quorate `with` gets it. */
+  readonly logs: readonly LogLine[];
   /** Makes one of its two Quorates monitor it under a new name, so that it knows nothing of earlier faults. */
   readonly watch: (name: Watched['name'], more?: MoreConfig) => Promise<Watcher>;
   readonly stop: () => Promise<void>;
@@ -84,13 +88,15 @@ const createQuorate = async (name: Watched['name'], operator: Operator, isBuilt:
 export const startCluster = async (secured: Secured, isBuilt: boolean): Promise<Cluster> => {
   const secrets = createSecrets();
   const system = secured(secrets);
-  const operator = new Operator(system, await createHosts(system.size), secrets, false);
+  const operator = new Operator(system, await createHosts(system.size, logFolderOf), secrets, false);
   const unmounts = operator.members.map(mountDisk);
+  const shipper = startShipper(operator);
   const quorates = {
     with: await createQuorate('with', operator, isBuilt),
     without: await createQuorate('without', operator, isBuilt),
   };
   const stop = async (): Promise<void> => {
+    shipper.stop();
     await Promise.all([quorates.with.stop(), quorates.without.stop()]);
     for (const unmount of unmounts) unmount();
     await operator.end();
@@ -98,19 +104,23 @@ export const startCluster = async (secured: Secured, isBuilt: boolean): Promise<
   try {
     await operator.begin();
     const writeCheck = await system.writeCheck?.(operator.members);
-    const watch: Cluster['watch'] = (name, more) =>
-      quorates[name].watch({
+    const watch: Cluster['watch'] = async (name, more) => {
+      const watcher = await quorates[name].watch({
         ...more,
         keys: { ...more?.keys, ...(name === 'with' && { write_check: writeCheck }) },
       });
-    return { secured, operator, writeCheck, watch, stop };
+      if (name === 'without') return watcher;
+      shipper.pushTo(watcher.product.url);
+      return { ...watcher, stop: () => (shipper.pushTo(null), watcher.stop()) };
+    };
+    return { secured, operator, writeCheck, logs: shipper.lines, watch, stop };
   } catch (cause) {
     await stop();
     throw cause;
   }
 };
 
-const CALM_MS: Ms = 5000;
+export const CALM_MS: Ms = 5000;
 
 /** One fault after another may make an alert flap, and it then lasts for this long. */
 const FLAPPING_MS: Ms = 300_000;

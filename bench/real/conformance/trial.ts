@@ -29,6 +29,9 @@ const FAULT_MS: Ms = 25_000;
 const LONGEST_MS: Ms = 45_000;
 export const HEALTHY_MS: Ms = 75_000;
 
+export const sayVictims = ({ name }: Fault, { operator }: Scene, victims: readonly Member[]): void =>
+  say(`${operator.system.id} ${name}: ${victims.map((each) => `${each.name} (${each.address})`).join(', ')}`);
+
 export const victimsOf = ({ on }: Pick<Fault, 'on'>, members: readonly Member[]): readonly Member[] =>
   ({
     leader: members.slice(0, 1),
@@ -91,9 +94,7 @@ export const runTrial = async (fault: Fault, cluster: Cluster, isRecorded: boole
     const members = await operator.leaderFirst();
     const victims = victimsOf(fault, members);
     const others = members.filter((member) => !victims.includes(member));
-    say(
-      `${system.id} ${fault.name}: ${victims.map(({ name, address }) => `${name} (${address})`).join(', ')}`,
-    );
+    sayVictims(fault, scene, victims);
 
     await recorder?.awaitBaseline();
     await fault.awaitBeginning?.(operator);
@@ -102,7 +103,7 @@ export const runTrial = async (fault: Fault, cluster: Cluster, isRecorded: boole
     const lateMs = fault.fillsDisk === true ? (system.fullDiskLateMs ?? 0) : 0;
     if (scene.stops.length === 0) await hold(fault, Date.now(), lateMs, scene);
     const period = { from, to: Date.now() };
-    const recording = (await recorder?.finish(period, writes)) ?? null;
+    const recording = (await recorder?.finish(period, writes, cluster.logs)) ?? null;
 
     const failing = await failingAmong(operator.running(), scene);
 

@@ -11,6 +11,8 @@ import { JAVA, SMALL_JVM } from '#bench/harness/java.ts';
 
 const JAVAC = '/usr/bin/javac';
 export const NEEDS_JAVA = { [JAVA]: 'default-jdk-headless', [JAVAC]: 'default-jdk-headless' };
+/** The jars from Maven have no settings for logging. This folder has those of the distributions. */
+export const LOGGING = path.join(import.meta.dirname, 'logging');
 const SLOWEST_MS = 90_000;
 
 /** Writes the members' key and certificate to one file in a folder, as Java wants them. @returns its path */

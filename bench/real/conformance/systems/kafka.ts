@@ -7,7 +7,7 @@ import type { Member } from '#bench/harness/cluster/system.ts';
 import { kafkaCommand } from '#bench/harness/kafka.ts';
 
 import { restoreFolders } from '../../java/folder-backup.ts';
-import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
+import { createJavaClient, LOGGING, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
 
 const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
 const CLASSES = `${JARS}/*`;
@@ -71,7 +71,7 @@ export const secured: Secured = (secrets) => {
   let isFormed = false;
   return {
     id: 'kafka',
-    needs: { ...NEEDS_JAVA, [JARS]: 'org.apache.kafka:kafka_2.13 with its dependencies in KAFKA_JARS' },
+    needs: { ...NEEDS_JAVA, [JARS]: 'the dependencies of bench/real/java/kafka.xml in KAFKA_JARS' },
     version: kafkaCommand(JARS, '--version'),
     size: 3,
     programs: async (member, all) => {
@@ -82,7 +82,7 @@ export const secured: Secured = (secrets) => {
       const quorum = isFormed ? '--no-initial-controllers' : `--initial-controllers=${voters.join()}`;
       if (!existsSync(`${member.folder}/data`))
         await client('storage', 'format', `--config=${file}`, `--cluster-id=${uuidOf('proof')}`, quorum);
-      return [kafkaCommand(JARS, file)];
+      return [['env', `LOG4J_CONFIGURATION_FILE=${LOGGING}/log4j2.properties`, ...kafkaCommand(JARS, file)]];
     },
     join: async (all) => {
       for (const right of RIGHTS) await ask('allow', all, ...right.split(' '));

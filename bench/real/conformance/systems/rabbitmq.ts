@@ -94,6 +94,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
         'default_user = admin',
         'default_pass = admin',
         'listeners.tcp = none',
+        'log.console.use_colors = false',
         `connection_max = ${MAX_CONNECTIONS}`,
         `listeners.ssl.1 = ${address}:5671`,
         `distribution.listener.interface = ${address}`,
@@ -122,6 +123,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
         RABBITMQ_NODENAME: nameOf(member),
         RABBITMQ_MNESIA_BASE: `${folder}/data`,
         RABBITMQ_LOG_BASE: folder,
+        RABBITMQ_LOGS: '-', // standard output, as in its image
         RABBITMQ_CONFIG_FILE: `${folder}/rabbitmq`,
         RABBITMQ_ENABLED_PLUGINS_FILE: `${folder}/enabled_plugins`,
       };

@@ -9,10 +9,10 @@ import { java } from '#bench/harness/java.ts';
 import { zookeeperCommand } from '#bench/harness/zookeeper.ts';
 
 import { restoreFolders } from '../../java/folder-backup.ts';
-import { createJavaClient, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
+import { createJavaClient, LOGGING, NEEDS_JAVA, writeKeyStore } from '../../java/java.ts';
 
 const JARS = process.env.ZOOKEEPER_JARS ?? '/no/zookeeper/jars';
-const CLASSES = `${JARS}/*`;
+const CLASSES = `${JARS}/*:${LOGGING}`;
 const SUPERUSER = `super:${createHash('sha1').update('super:super').digest('base64')}`;
 const LARGEST_NODE = 1_000_000;
 const idOf = ({ name }: Member): string => name.slice(1);

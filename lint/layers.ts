@@ -28,7 +28,7 @@ export const LAYERS: readonly Layer[] = [
     'maintenance',
   ),
   ...effectful('ingest', 'observers'),
-  ...pure('traces', 'logs', 'dashboards', 'replicas'),
+  ...pure('traces', 'logs', 'inspection', 'dashboards', 'replicas'),
   ...effectful('data-folder', 'titles', 'status', 'embeds', 'status-pages'),
   ...pure('sites'),
   ...effectful('settings', 'targets', 'engine', 'view', 'pages'),

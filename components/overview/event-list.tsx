@@ -39,6 +39,7 @@ const GLYPHS: Readonly<Partial<Record<EventDto['kind'], GlyphName>>> = {
   'silence.changed': 'suppressed',
   annotation: 'note',
   deploy: 'deploy',
+  'member.changed': 'deploy',
   'fault.injected': 'fault',
 };
 
@@ -46,6 +47,7 @@ const GLYPHS: Readonly<Partial<Record<EventDto['kind'], GlyphName>>> = {
 const DETAIL: ReadonlySet<EventDto['kind']> = new Set([
   'member.statement',
   'member.readable',
+  'evidence.found',
   'role.changed',
   'node.flag',
   'node.added',

@@ -25,6 +25,7 @@ import { wholeSeconds } from '#lib/view/format/time.ts';
 import { Evidence } from '#components/incidents/evidence.tsx';
 import { Explanations, NextCheck } from '#components/incidents/explanation.tsx';
 import { ReportButtons } from '#components/incidents/export.tsx';
+import { Found } from '#components/incidents/found.tsx';
 import { Impact } from '#components/incidents/impact.tsx';
 import { IncidentAlerts } from './incident-alerts.tsx';
 import { IncidentLink } from '#components/incidents/news.tsx';
@@ -134,6 +135,7 @@ const Details = ({ incident, refresh }: { incident: IncidentPageDto; refresh: ()
       {incident.service !== undefined && state !== 'closed' && (
         <ServiceIncidentSection id={incident.service} summary={summary} />
       )}
+      <Found key={`found ${id}`} incident={incident} refresh={refresh} />
       {clusters.length > 0 && <Replay key={id} incident={incident} />}
       <div className="grid gap-x-10 gap-y-4 border-t border-line-2 pt-3 pb-4 *:min-w-0 lg:grid-cols-2">
         <IncidentHistory incident={incident} refresh={refresh} />

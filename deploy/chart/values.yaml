@@ -53,6 +53,8 @@ serviceAccount:
 rbac:
   # Lets discovery list and watch objects in all namespaces. It may read no Secret.
   create: true
+  # Lets Quorate read the last lines of a pod that is in trouble, to quote them in its incident. Logs may contain users' data.
+  readLogs: false
   # To scrape kubelets, for example: { apiGroups: [''], resources: [nodes/metrics], verbs: [get] }
   extraRules: []
 

@@ -5,6 +5,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
+import type { Clues } from '#lib/model/evidence/clue.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Dependencies, Facts, PlainMember } from './findings/facts.ts';
@@ -71,6 +72,16 @@ export interface GroupNumbers {
   readonly basis?: Basis;
 }
 
+/** What the monitor knows of a cluster besides its members' reports. */
+export interface GroupContext {
+  readonly dependencies?: Dependencies | undefined;
+  /** Is called once `status` has the new verdict. */
+  readonly findStoppable?: () => readonly NodeId[];
+  /** Whether the read check has ever worked at a member. */
+  readonly isReadProven?: (node: NodeId) => boolean;
+  readonly clues?: Clues | undefined;
+}
+
 /** A monitored cluster: takes probe results of its members, and produces its status and events. */
 export interface Group {
   readonly plan: ClusterPlan;
@@ -118,18 +129,8 @@ export interface Group {
   peersMiss(node: NodeId, at: Ms, heardAt: Ms): boolean;
   /** True once every member has responded or had time to, so that the first verdict isn't a guess. */
   isReady(at: Ms): boolean;
-  /**
-   * @param findStoppable is called once `status` has the new verdict
-   * @param isReadProven whether the read check has ever worked at a member
-   * @returns the events since the last evaluation; empty if nothing changed
-   */
-  evaluate(
-    at: Instant,
-    liveness: (node: NodeId) => NodeLiveness,
-    dependencies?: Dependencies,
-    findStoppable?: () => readonly NodeId[],
-    isReadProven?: (node: NodeId) => boolean,
-  ): EventDraft[];
+  /** @returns the events since the last evaluation; empty if nothing changed */
+  evaluate(at: Instant, liveness: (node: NodeId) => NodeLiveness, context?: GroupContext): EventDraft[];
   status(): ClusterStatus | null;
   /** A page of its replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
@@ -197,10 +198,11 @@ const createPlain = (plan: ClusterPlan, restored: ClusterStatus | null): Group =
     peersHear: () => false,
     peersMiss: () => false,
     isReady: () => true,
-    evaluate: ({ wall }, liveness, dependencies) => {
+    evaluate: ({ wall }, liveness, { dependencies, clues } = {}) => {
       const judged = plainGroup(plan.id, plan.system, plainMembers(plan, liveness), status, wall, {
         liveness,
         dependencies,
+        clues,
         isDiscovered: plan.awaitsDiscovery,
       });
       unreadable = unreadableIn(judged, liveness).length;
@@ -373,7 +375,7 @@ export const createGroup = (
     peersMiss: view.peersMiss,
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
-    evaluate: ({ mono, wall }, liveness, dependencies, findStoppable, isReadProven) => {
+    evaluate: ({ mono, wall }, liveness, { dependencies, findStoppable, isReadProven, clues } = {}) => {
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
@@ -435,6 +437,7 @@ export const createGroup = (
       const judged = judge({
         ...facts,
         workedAt,
+        clues,
         gaps: gaps.lasting(seen.leader.node, (node) => explainsGap(facts, node)),
       });
       unreadable = new Set([

@@ -19,7 +19,8 @@ export const plainGroup = (
     liveness = () => ({ state: 'up', withheld: false }),
     dependencies,
     isDiscovered,
-  }: Partial<Pick<Facts, 'liveness' | 'dependencies' | 'isDiscovered'>> = {},
+    clues,
+  }: Partial<Pick<Facts, 'liveness' | 'dependencies' | 'isDiscovered' | 'clues'>> = {},
 ): ClusterStatus => {
   const failedShare = nodes.reduce((least, node) => Math.min(least, failedShareOf(node)), 1);
   const cluster: ClusterState = {
@@ -50,6 +51,7 @@ export const plainGroup = (
     view: null,
     isDiscovered,
     dependencies,
+    clues,
     before,
     now,
   });

@@ -7,6 +7,7 @@ import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Symptom } from '#lib/model/clusters/symptom.ts';
 import type { EventDraft, NewEvent } from '#lib/model/event.ts';
+import type { Clues } from '#lib/model/evidence/clue.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { TargetGroup } from '#lib/model/targets/target-group.ts';
@@ -78,6 +79,8 @@ export type Input =
     }
   /** What logs and traces say about nodes. */
   | { readonly kind: 'symptoms'; readonly symptoms: readonly Symptom[] }
+  /** What a closer look at a cluster has found. It replaces all that was found before. */
+  | { readonly kind: 'clues'; readonly cluster: ClusterId; readonly clues: Clues }
   /** State from before this start; null: there is none. Sent once, before the first `configured`. */
   | { readonly kind: 'restored'; readonly past: Past | null }
   /** What this replica saw in its previous term. Sent once, right after the first `configured`. */

@@ -61,6 +61,8 @@ export interface ClusterConfig extends Vantage, Dependent {
   /** The time between the client checks of a member, at any pace. 0: they are off. Absent: the default. */
   readonly readIntervalMs?: Ms | undefined;
   readonly writeCheck?: WriteCheck | undefined;
+  /** False: its members get no inspections. Absent: they do. */
+  readonly isInspected?: false;
   /** Limits that replace the global ones. */
   readonly detection?: Partial<Sensitivity> | undefined;
 }

@@ -302,6 +302,8 @@ export const createMonitor = ({
         return fromSeries.read(input.readings, at).forEach((group) => registry.changed.add(group));
       case 'symptoms':
         return symptoms.take(input.symptoms, at);
+      case 'clues':
+        return clusterEvaluator.takeClues(input.cluster, input.clues);
       case 'restored':
         return restore(input.past, at);
       case 'resumed':

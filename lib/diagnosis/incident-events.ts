@@ -25,13 +25,14 @@ export const AROUND_MS = 30_000;
 const SLACK_MS = 1000;
 
 /** Events that may have caused an incident but aren't problems themselves. */
-const CAUSES: ReadonlySet<EventKind> = new Set(['deploy', 'fault.injected']);
+const CAUSES: ReadonlySet<EventKind> = new Set(['deploy', 'member.changed', 'fault.injected']);
 
 /** Events about observations rather than changes, which a history can omit. */
 const MINOR: ReadonlySet<EventKind> = new Set([
   'member.statement',
   'member.unreadable',
   'member.readable',
+  'evidence.found',
   'role.changed',
   'node.flag',
   'node.recovering',

@@ -198,6 +198,7 @@ export const startEngine = async (
     config: () => current(),
     discovered: () => configManager.discovered(),
     platform: () => kubernetes.platform(),
+    readPodLog: (...request) => kubernetes.readLog(...request),
     start: START,
     sites: () => sites.review(),
     senderCheck: {

@@ -7,6 +7,8 @@ import type { HistoryReads } from '#lib/events/service/history.ts';
 import type { IncidentsService } from '#lib/incidents/service/incidents.ts';
 import type { InfrastructureService } from '#lib/infrastructure/service/infrastructure.ts';
 import type { PushService } from '#lib/ingest/push-service.ts';
+import type { MemberLog } from '#lib/inspection/logged.ts';
+import type { LogRequest } from '#lib/inspection/wordings.ts';
 import type { StoredLogs } from '#lib/logs/service/stored-elsewhere.ts';
 import type { MaintenanceService } from '#lib/maintenance/service/reservations.ts';
 import type { AdminService } from '#lib/metrics/service/admin.ts';
@@ -84,6 +86,8 @@ export interface TelemetryServices {
     isReady(): boolean;
     /** Resolves when it is ready and knows the nodes: a log line gets the label of its node only when it arrives. */
     prepared(): Promise<void>;
+    /** The warnings and errors among the lines of a member; null: it has no lines. */
+    memberLog(request: LogRequest, signal: AbortSignal): Promise<MemberLog | null>;
     /** For another replica: a method of `traces` or `logs`, such as `logs.query`, on what is stored here. */
     readOwn(method: string, args: readonly unknown[], signal: AbortSignal): Promise<unknown>;
   };

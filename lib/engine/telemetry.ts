@@ -14,6 +14,7 @@ import { createForwarder } from '#lib/ingest/network/forwarder.ts';
 import { createPushListeners } from '#lib/ingest/network/push-listeners.ts';
 import { createPushReceiver } from '#lib/ingest/push-receiver.ts';
 import { createStoreReader } from '#lib/ingest/stores/store-reader.ts';
+import { readStoredLog } from '#lib/inspection/service/stored-log.ts';
 import { FORWARDED_LINES, labelledLines } from '#lib/logs/service/forwarding.ts';
 import { createLogs } from '#lib/logs/service/logs.ts';
 import { withLogsElsewhere } from '#lib/logs/service/stored-elsewhere.ts';
@@ -133,6 +134,7 @@ export const createTelemetry = (
         if (!Object.hasOwn(own, method)) throw refusal('not-found', `no method ${method}`);
         return own[method]?.(...([...args, signal] as never[])); // the caller has run it with the same arguments
       },
+      memberLog: (request, signal) => readStoredLog(allLogs, request, signal),
       setAliases: senders.setAliases,
       configure: (next) => {
         config = next;

@@ -27,6 +27,8 @@ import type { TitleStore } from '#lib/titles/titles.ts';
 import { openAliases } from '#lib/traces/service/aliases.ts';
 
 import type { DataOptions, MainForData } from './data.ts';
+import { createLogReader } from './member-logs.ts';
+import type { LogSources } from './member-logs.ts';
 import { restartForTerm } from './restart.ts';
 import { connectServices } from './services.ts';
 import type { RemoteServices } from './services.ts';
@@ -53,6 +55,7 @@ export interface ThreadsOptions extends Pick<HostOptions, 'onRestart' | 'onLaten
   readonly discovered: () => Discovered;
   /** Null: Kubernetes hasn't been read yet. */
   readonly platform: () => Platform | null;
+  readonly readPodLog: LogSources['readPod'];
   readonly start: TelemetryOptions['start'];
   readonly titles: Pick<TitleStore, 'naming' | 'noteNodes' | 'noteHostNames'>;
   readonly sites: MainForData['sites'];
@@ -138,7 +141,15 @@ export const createThreads = (options: ThreadsOptions): Threads => {
     noteStoredUntil: async (at) => options.dataFolder.clockGuard.begin(at),
     flushKeys: () => objects.flush(),
   };
-  const forWatch: MainForWatch = { noteJobNodes: (nodes) => options.titles.noteNodes(nodes) };
+  const forWatch: MainForWatch = {
+    noteJobNodes: (nodes) => options.titles.noteNodes(nodes),
+    readLogs: createLogReader({
+      // Asking would start the thread.
+      readStored: async (...request) =>
+        telemetry === null ? null : services.telemetry.memberLog(...request),
+      readPod: options.readPodLog,
+    }),
+  };
   const keys = { links: openLinkKey(objects), push: openPushKeyPair(objects) };
   const aliases = openAliases(objects);
   const forTelemetry: MainForTelemetry = {

@@ -1,3 +1,4 @@
+import type { ReadLogs } from '#lib/inspection/service/inspector.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { RARE_TASK, reportFailureOf } from '#lib/runtime/task-failures.ts';
 import { CLOCK_MEMORY } from '#lib/runtime/shared-usage.ts';
@@ -12,5 +13,14 @@ runThread<WatchOptions, MainForWatch>((options, signal, main) => {
     void main()
       .noteJobNodes(nodes)
       .catch(reportFailureOf('naming checks', RARE_TASK, signal));
-  return createWatch({ ...options, noteJobNodes }, createSteadyClock(systemClock, CLOCK_MEMORY), Math.random);
+  const readLogs: ReadLogs = (requests, done) =>
+    void main()
+      .readLogs(requests, signal)
+      // The next reading is some seconds away.
+      .then(done, () => done([]));
+  return createWatch(
+    { ...options, noteJobNodes, readLogs },
+    createSteadyClock(systemClock, CLOCK_MEMORY),
+    Math.random,
+  );
 });

@@ -27,6 +27,10 @@ import { changesSince, groupsPage, heartbeatTargets, nodeDetail } from '#lib/det
 import type { MonitorState } from '#lib/detection/state.ts';
 import { createDiagnoser } from '#lib/diagnosis/diagnoser.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
+import type { MemberLog } from '#lib/inspection/logged.ts';
+import { createInspector } from '#lib/inspection/service/inspector.ts';
+import type { ReadLogs } from '#lib/inspection/service/inspector.ts';
+import type { LogRequest } from '#lib/inspection/wordings.ts';
 import { createAdvice } from '#lib/maintenance/service/advice.ts';
 import { stoppableIn } from '#lib/maintenance/stoppable.ts';
 import { message } from '#lib/messages/message.ts';
@@ -68,6 +72,8 @@ export interface WatchOptions {
 export interface MainForWatch {
   /** Is called with the first plan, and with each that changes them. */
   noteJobNodes(nodes: readonly JobNode[]): void;
+  /** What the store of logs and Kubernetes have of some members. */
+  readLogs(requests: readonly LogRequest[], signal: AbortSignal): Promise<readonly MemberLog[]>;
 }
 
 /** Threads whose stalls count as the monitor's own. */
@@ -102,7 +108,7 @@ const unreadableMember = (cluster: string, node: string, error: string): Input =
 const readsOf = (
   monitor: Monitor,
   now: () => Instant,
-): Omit<DetectionService, 'push' | 'acceptSize' | 'checkNow' | 'forget'> => ({
+): Omit<DetectionService, 'push' | 'acceptSize' | 'checkNow' | 'forget' | 'lookAgain'> => ({
   changesSince: (version, limit) => {
     const at = now();
     const changes = changesSince(monitor.state, version, at, limit);
@@ -121,7 +127,8 @@ const readsOf = (
  * never waits for other threads: events and series are queued until `data` accepts them.
  */
 export const createWatch = (
-  options: WatchOptions & Partial<MainForWatch>,
+  options: WatchOptions &
+    Partial<Pick<MainForWatch, 'noteJobNodes'>> & { readonly readLogs?: ReadLogs | undefined },
   clock: Clock,
   random: () => number,
   proberOf: typeof createPlannedProber = createPlannedProber,
@@ -245,6 +252,9 @@ export const createWatch = (
     },
   });
 
+  const { readLogs } = options;
+  const inspector = createInspector({ state: monitor.state, clock, connector, proberOf, step, readLogs });
+
   const inSlices = createSlices(clock.mono, afterReads);
   const evaluateCluster = (): boolean => {
     step({ kind: 'spare-time' });
@@ -270,6 +280,7 @@ export const createWatch = (
     inSlices([evaluateCluster, diagnose], began.mono + TICK_MS);
     diagnose(); // even without spare time
     saving.ifDue();
+    if (!isObserver && !isStandby) inspector.turn(began.mono);
     if (outbox.isDue(began.mono)) void delivery.deliver();
     ticks.follow(startup.isPlanned() && isEmpty(config, monitor.state));
   };
@@ -290,6 +301,7 @@ export const createWatch = (
     }),
     checkNow: (node) =>
       toRetry(monitor.state.held(node)).forEach((spec) => observers.reread(spec, false, true)),
+    lookAgain: inspector.lookAgain,
     acceptSize: (cluster, actor) => {
       observers.resize(cluster);
       step({ kind: 'size-accepted', cluster, actor });
@@ -323,6 +335,7 @@ export const createWatch = (
   const stop = async (): Promise<void> => {
     probes.close();
     seeds.close();
+    inspector.close();
     await Promise.race([
       saving.now().then(delivery.deliver),
       new Promise((done) => setTimeout(done, STOP_MS)),

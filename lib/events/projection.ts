@@ -106,6 +106,7 @@ export const FindingSchema = z.object({
   isEarlier: z.literal(true).optional(),
   why: StoredTextSchema.optional(),
   command: z.string().optional(),
+  setting: z.string().optional(),
   state: z
     .object({ meaning: z.string(), remedy: z.string().optional(), remedyStops: z.literal(true).optional() })
     .optional(),

@@ -23,6 +23,16 @@ export const podShape = z.object({
   host: z.string().nullable(),
   isOnHostNetwork: z.boolean(),
   ports: z.array(z.object({ name: z.string(), number: z.number() })),
+  containers: z
+    .array(
+      z.object({
+        name: z.string(),
+        image: z.string(),
+        ports: z.array(z.number()),
+        hasRestarted: z.boolean(),
+      }),
+    )
+    .default([]),
   /** The ports that the kubelet probes by HTTPS. */
   httpsPorts: z.array(z.number()),
   /** The systems whose `tlsSetting` it has. */
@@ -51,6 +61,7 @@ const probe = z
 const texts = z.array(z.string()).default([]);
 const container = z.object({
   name: z.string(),
+  image: z.string().default(''),
   command: texts,
   args: texts,
   env: z
@@ -192,6 +203,12 @@ export const podIn = (object: unknown): Pod | null => {
     host: spec.nodeName ?? null,
     isOnHostNetwork: spec.hostNetwork,
     ports,
+    containers: spec.containers.map(({ name, image, ports: own }) => ({
+      name,
+      image,
+      ports: own.map(({ containerPort }) => containerPort),
+      hasRestarted: status.containerStatuses.some((each) => each.name === name && each.restartCount > 0),
+    })),
     httpsPorts: spec.containers
       .flatMap(({ livenessProbe, readinessProbe }) => [livenessProbe?.httpGet, readinessProbe?.httpGet])
       .flatMap((get) =>

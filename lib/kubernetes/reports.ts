@@ -129,6 +129,7 @@ export const reportsOf = (
       causes: { ...Object.fromEntries(byPort), ...(general !== null && { '*': general }) },
       planned: isFailing ? null : plannedOf(tracked, options),
       isFailing,
+      images: Object.fromEntries(pod.containers.map(({ name, image }) => [name, image])),
       ...(replicasNeeded !== undefined && { replicasNeeded }),
     };
   });

@@ -14,6 +14,8 @@ export const EVENT_KINDS = [
   'member.statement',
   'member.unreadable',
   'member.readable',
+  'member.changed',
+  'evidence.found',
   'link.cut',
   'link.healed',
   'diagnosis.changed',

@@ -85,7 +85,8 @@ export class QueuedProber implements Prober, Flight {
     if (closesAtTimeout || request.flight?.hasReachedServer?.() === false) return request.flight?.expire();
     this.#keep(request, sentAt);
     // The timeout may be that of the connection. A heartbeat is repeated anyway, and its silence is what counts.
-    if (request.isReused && request.slot !== 'heartbeat') return this.probe(true, request.done).expire();
+    if (request.isReused && request.slot !== 'heartbeat' && request.slot !== 'inspection')
+      return this.probe(true, request.done).expire();
     const landing = new Landing(clock, request.done, sentAt);
     landing.land('timeout', `no answer from ${url} after ${landing.elapsedText()}`);
   }

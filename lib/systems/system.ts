@@ -2,6 +2,7 @@ import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import type { BuiltinRule } from '#lib/model/alerts/builtin-rule.ts';
 import type { OwnSetting, SystemForm } from '#lib/model/targets/system-form.ts';
 
+import type { Inspections } from './inspection.ts';
 import type { KeyChart } from './key-charts.ts';
 import type { OnKubernetes } from './pod-preset.ts';
 
@@ -18,6 +19,8 @@ export interface System<Own extends string = never> extends Adapter<Own> {
   readonly rules?: readonly BuiltinRule[];
   /** Absent: its pods need the annotation for their port. */
   readonly kubernetes?: OnKubernetes;
+  /** The questions that a member is asked when it gets into trouble. */
+  readonly inspections?: Inspections;
   /** The few charts that tell most about it. */
   readonly charts?: readonly KeyChart[];
 }

@@ -5,6 +5,9 @@
 {{- $config = merge $config (dict "self" (dict "external_url" $url)) }}
 {{- end }}
 {{- end }}
+{{- if and .Values.rbac.readLogs $config.kubernetes }}
+{{- $config = merge $config (dict "kubernetes" (dict "read_logs" true)) }}
+{{- end }}
 {{- if hasKey .Values.files "quorate.yml" }}
 {{- fail "files can't have a quorate.yml: put its content into config" }}
 {{- end }}

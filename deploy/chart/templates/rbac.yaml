@@ -23,6 +23,9 @@ rules:
   - { apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [list, watch] }
   - { apiGroups: [core.strimzi.io], resources: [strimzipodsets], verbs: [list, watch] }
   - { apiGroups: [''], resources: [events], verbs: [list] }
+  {{- if .Values.rbac.readLogs }}
+  - { apiGroups: [''], resources: [pods/log], verbs: [get] }
+  {{- end }}
   {{- range .Values.rbac.extraRules }}
   - {{ toJson . }}
   {{- end }}

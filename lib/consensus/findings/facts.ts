@@ -1,6 +1,7 @@
 import type { ClusterState, ClusterStatus } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Clues } from '#lib/model/evidence/clue.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -59,6 +60,7 @@ export interface Facts {
   /** Its leader has lately changed more often than restarts explain. */
   readonly isChurning?: boolean;
   readonly dependencies?: Dependencies | undefined;
+  readonly clues?: Clues | undefined;
   /** When the last outage ended, or clients were last seen to write, by the wall clock. No new outage began before. */
   readonly workedAt?: Ms;
   /** The last verdict, for how long findings have lasted. */

@@ -30,6 +30,8 @@ export interface Evidence {
   readonly state?: StateMessages;
   readonly limit?: NamedLimit;
   readonly pods?: readonly MemberPod[];
+  /** The setting that brings it about, if that has just been changed. */
+  readonly setting?: string;
   /** Absent: that of its kind. */
   readonly basis?: Basis;
   /** Wall clock. Absent: when it was first found. */

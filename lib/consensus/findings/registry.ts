@@ -3,6 +3,7 @@ import type { Facts } from './facts.ts';
 import type { Evidence, Kind } from './kind.ts';
 import { ABSENCES } from './kinds/absences.ts';
 import { BOOTSTRAPS } from './kinds/bootstrap.ts';
+import { CLUED_FAULTS } from './kinds/clues.ts';
 import { COUNTS } from './kinds/counts.ts';
 import { DATA_FAULTS } from './kinds/data.ts';
 import { DEGRADATIONS } from './kinds/degradations.ts';
@@ -34,6 +35,7 @@ export const KINDS = {
   ...RISKS,
   ...DEGRADATIONS,
   ...QUEUE_FAULTS,
+  ...CLUED_FAULTS,
   ...STATED_FAULTS,
   'disk-waits': DISK_WAITS,
   ...BOOTSTRAPS,

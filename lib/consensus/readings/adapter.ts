@@ -156,7 +156,7 @@ export interface TextRequest {
 }
 
 /** A request over the system's own protocol, by the names that its prober knows. */
-export interface WireCall extends Pick<WireTarget, 'protocol' | 'request'> {
+export interface WireCall extends Pick<WireTarget, 'protocol' | 'request' | 'statements'> {
   /** A path in its URL would name a database, so that has none. */
   readonly isSql?: true;
 }
@@ -167,13 +167,25 @@ export interface MetricsReader {
   readonly toJson: (samples: readonly MetricSample[]) => JsonValue;
 }
 
-export type Endpoint = (HttpRequest | TextRequest | WireCall) & {
+/** What is sent to a member, and how its response is read. */
+export type RequestKind = (HttpRequest | TextRequest | WireCall) & {
   /** Absent: the port of the member's address. */
   readonly port?: number;
   /** Replaces `port` if the member's address has one of these ports. */
   readonly portBy?: Readonly<Record<number, number>>;
   /** `resp`: replies of Redis; `properties`: lines of `key=value`. */
   readonly parse: 'json' | 'metrics' | 'text' | 'resp' | 'properties' | 'none' | MetricsReader;
+  /** Requested only if there are credentials. */
+  readonly needsLogin?: true;
+  /** Any member can respond for the whole cluster, so one is asked at a time. It counts as a report of the leader. */
+  readonly ofCluster?: true;
+  /** Other members can respond in its place, so its prober gets their addresses. */
+  readonly hasRelay?: true;
+  /** Many members don't offer it, and another service may respond in its place. So a rejection isn't worth reporting. */
+  readonly optional?: true;
+};
+
+export type Endpoint = RequestKind & {
   readonly intervalMs: Ms;
   /** The interval while the cluster is calm: a multiple of the other. Absent: the same. */
   readonly calmMs?: Ms;
@@ -182,18 +194,10 @@ export type Endpoint = (HttpRequest | TextRequest | WireCall) & {
   readonly isShared?: true;
   /** Its responses may take more than a second, even if the member was never suspended. */
   readonly isSlow?: true;
-  /** Requested only if there are credentials. */
-  readonly needsLogin?: true;
   /** Used only for members that don't have that other endpoint. */
   readonly insteadOf?: string;
   /** Requested from the leader only. Unless it needs a login, a denial means that the member no longer leads. */
   readonly ofLeader?: true;
-  /** Any member can respond for the whole cluster, so one is asked at a time. It counts as a report of the leader. */
-  readonly ofCluster?: true;
-  /** Other members can respond in its place, so its prober gets their addresses. */
-  readonly hasRelay?: true;
-  /** Many members don't offer it, and another service may respond in its place. So a rejection isn't worth reporting. */
-  readonly optional?: true;
   /** Requested only if the members were found by their list: its ids aren't those of configured members. False: only if they weren't. */
   readonly ofSeeds?: boolean;
 };
@@ -229,7 +233,7 @@ const wordOf = (value: FieldValue | undefined): string | null =>
   typeof value === 'string' && /^[\w.:-]+$/.test(value) ? value : null;
 
 /** Another service may respond at an optional port, so only a plain request for a login counts there. */
-const accessAt = ({ expects, optional, port }: Endpoint & HttpRequest, access: Access): Access => {
+const accessAt = ({ expects, optional, port }: RequestKind & HttpRequest, access: Access): Access => {
   if (expects !== undefined) return accessFor(expects, access);
   return optional === true && port !== undefined ? onlyIfAsked(access, [401]) : access;
 };
@@ -240,7 +244,7 @@ const accessAt = ({ expects, optional, port }: Endpoint & HttpRequest, access: A
  */
 export const requestTo = (
   { scheme, address, access, others = [], exemptTopics }: MemberAccess,
-  endpoint: Endpoint,
+  endpoint: RequestKind,
   known: Fields = {},
 ): { readonly url: string; readonly target: ProbeTarget } | null => {
   const host = hostOf(address);
@@ -266,13 +270,14 @@ export const requestTo = (
     };
   }
   if ('protocol' in endpoint) {
-    const { protocol, request, ofCluster, hasRelay, isSql } = endpoint;
+    const { protocol, request, statements, ofCluster, hasRelay, isSql } = endpoint;
     return {
       url: `${protocol}://${place}${request === 'ping' || isSql === true ? '' : `/${request}`}`,
       target: {
         kind: 'wire',
         protocol,
         request,
+        ...(statements === undefined ? {} : { statements }),
         host,
         port,
         isTls: scheme === 'https',

@@ -9,6 +9,7 @@ import type { Facts } from '../findings/facts.ts';
 import { findAll, KINDS } from '../findings/registry.ts';
 import type { Finding } from '../findings/registry.ts';
 import { withUnprovenMargin } from '../view/blind-spots.ts';
+import { withClues } from './clues.ts';
 import { withoutExpectedLag } from './held.ts';
 import { withLasting } from './lasting.ts';
 import { failedShareOf, withoutLeaderless, withoutRefuted } from './measured.ts';
@@ -34,6 +35,7 @@ const stored = (finding: Finding, facts: Facts, why: Text | undefined): StoredFi
     state,
     limit,
     pods,
+    setting,
   } = finding;
   const { topic } = KINDS[kind];
   const command = finding.command ?? (topic && facts.commands?.[topic]);
@@ -58,6 +60,7 @@ const stored = (finding: Finding, facts: Facts, why: Text | undefined): StoredFi
     ...(command === undefined ? {} : { command }),
     ...(state === undefined ? {} : { state }),
     ...(limit === undefined ? {} : { limit }),
+    ...(setting === undefined ? {} : { setting }),
     ...(pods === undefined
       ? {}
       : { pods: pods.filter(({ node }) => subjects.includes(node)).slice(0, MAX_SUBJECTS) }),
@@ -77,6 +80,7 @@ export const judge = (own: Facts): ClusterStatus => {
     withoutRefuted,
     withoutExpectedLag,
     withMaintenance,
+    withClues,
     withRemarks,
   ].reduce<readonly Finding[]>((all, step) => step(all, own), findAll(own));
   const ranking = rank(findings);

@@ -5,6 +5,7 @@ import { message } from '#lib/messages/message.ts';
 import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
+import type { Clues } from '#lib/model/evidence/clue.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import { seriesLiveness } from '../from-series/liveness.ts';
@@ -55,6 +56,9 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
 
   /** Groups whose last evaluation ended with an error, so that their status may be outdated. */
   const failed = new WeakSet<Group>();
+
+  /** By cluster, while it is in trouble. */
+  const clues = new Map<string, Clues>();
 
   /** Whether every group could be evaluated once. Before, those that are known first would look like all. */
   let hasBegun = false;
@@ -145,13 +149,12 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
     const dependencies =
       dependsOn && new Map(dependsOn.map((id) => [id, registry.groups.get(id)?.status() ?? null]));
     ownOutages.excuse(group);
-    const drafts = group.evaluate(
-      at,
-      liveness,
+    const drafts = group.evaluate(at, liveness, {
       dependencies,
-      () => stoppableIn(group, at.mono),
-      (node) => isReadProven(group.plan.id, node),
-    );
+      findStoppable: () => stoppableIn(group, at.mono),
+      isReadProven: (node) => isReadProven(group.plan.id, node),
+      clues: clues.get(group.plan.id),
+    });
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
     follow(group);
@@ -233,6 +236,13 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
   };
 
   return {
+    takeClues: (cluster: string, found: Clues): void => {
+      const group = registry.groups.get(cluster);
+      const isNone = found.faults.length + found.changes.length === 0;
+      if (isNone && !clues.delete(cluster)) return;
+      if (!isNone) clues.set(cluster, found);
+      if (group !== undefined) registry.changed.add(group);
+    },
     /** Stops expecting the missing or dropped members of a cluster, if it has any. */
     acceptSize: (cluster: string, actor: string | null): void => {
       const group = registry.groups.get(cluster);

@@ -153,6 +153,7 @@ const clusterConfigs = (root: Root, reading: Reading, findsPods: boolean): NodeB
       ...vantageOf(cluster, ['clusters', index], reading),
       ...sensitivityOf(cluster, root, ['clusters', index], reading),
       ...exemptionsOf(cluster, index, reading),
+      ...(cluster.inspections === false && { isInspected: false }),
       ...readIntervalOf(cluster.read_check, system, ['clusters', index, 'read_check'], access),
       system: cluster.system,
       scheme: cluster.scheme,

@@ -54,6 +54,11 @@ const clusterKeys = z.strictObject({
   system: z.enum(['auto', ...SYSTEMS.map(({ id }) => id)]).default('auto'),
   scheme: scheme.default('http'),
   read_check: readCheckKeys,
+  inspections: flag
+    .optional()
+    .describe(
+      'With `false`, its members get no [inspections](../evidence.md#inspections), and their settings aren’t read.',
+    ),
   write_check: writeCheckKeys,
   postgresql: postgresqlKeys,
   database: databaseKey,

@@ -28,6 +28,11 @@ export interface DetectionService {
   forget(node: NodeId, actor: string | null): Promise<Text | null>;
   /** Sends the requests to a node that are held back, once. */
   checkNow(node: NodeId): void;
+  /**
+   * Inspects the members of clusters in trouble, unless they just were.
+   * @returns how long it is until that is allowed; 0: it has begun; null: none of them is in trouble
+   */
+  lookAgain(clusters: readonly string[], actor: string | null): number | null;
   /** Stops expecting the missing members of a cluster. */
   acceptSize(cluster: string, actor: string | null): void;
   /**

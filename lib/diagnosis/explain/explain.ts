@@ -3,8 +3,10 @@ import { safeStep } from '#lib/consensus/findings/safe-step.ts';
 import type { NodeLookup } from '#lib/consensus/findings/safe-step.ts';
 import { isDirect } from '#lib/consensus/findings/stored.ts';
 import type { ClusterStatus, NodeStatus, Summary } from '#lib/events/projection.ts';
+import { message } from '#lib/messages/message.ts';
 import { effectOf, findingsIn, isRemark } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { Text } from '#lib/model/text.ts';
 
 import { isBad, isSilent } from '../troubles/troubles.ts';
 import { subjectsIn } from './account.ts';
@@ -138,6 +140,12 @@ const faultsIn = (
   return { faults: [...faults, ...symptoms, ...related], diagnosed };
 };
 
+/** The settings that findings name, without their values. */
+const changedSettingsIn = (cluster: ClusterStatus): Text[] =>
+  [...new Set(findingsIn(cluster).flatMap((each) => (isRemark(each) ? [] : (each.setting ?? []))))].map(
+    (setting) => message('why.setting-changed', { setting }),
+  );
+
 /** Chooses the causes of a cluster's trouble from all its findings, and the step of the first one that has any. */
 export const explain = (cluster: ClusterStatus, nodeOf: NodeLookup, focus?: Focus): Explanation => {
   const scope = focus === undefined ? scopeOf(cluster, nodeOf) : focusedOn(focus, cluster, nodeOf);
@@ -160,6 +168,7 @@ export const explain = (cluster: ClusterStatus, nodeOf: NodeLookup, focus?: Focu
   return {
     cause: [
       ...(best?.why ?? stored),
+      ...(focus === undefined ? changedSettingsIn(cluster) : []),
       ...quotesOf(own, nodeOf),
       ...rest.flatMap(({ why }) => why),
       ...quotesOf(quoted, nodeOf),

@@ -40,6 +40,7 @@ const PAST: Partial<Record<MessageCode, readonly MessageCode[]>> = {
   'past.storm-shared': ['summary.storm-shared'],
   'past.churn': ['cause.leader-churn'],
   'past.rivals': ['cause.split-brain'],
+  'why.setting-changed': ['why.setting-changed'],
   'past.says': ['why.says'],
   'past.offline': ['monitor.isolated'],
 };

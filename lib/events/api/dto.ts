@@ -8,7 +8,8 @@ import type { EventDto, SummaryDto } from './schema.ts';
 
 export const eventDto = (event: Event, lang: Lang): EventDto => {
   const { status: _status, alerts: _alerts, ...brief } = event.detail; // long, and the API has them elsewhere
-  const shown = event.kind.startsWith('notification.') ? event.detail : brief; // with the receiver's HTTP status
+  const ofOthers = event.kind === 'evidence.found' ? {} : brief; // only its incident shows that
+  const shown = event.kind.startsWith('notification.') ? event.detail : ofOthers; // with the receiver's HTTP status
   return {
     id: event.id,
     key: event.key,

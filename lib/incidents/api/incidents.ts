@@ -26,6 +26,8 @@ import { effectDuring } from '#lib/model/clusters/uptime.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { namesBy } from '#lib/model/titles.ts';
 
+import type { LookAgainDto } from './evidence-schema.ts';
+import { readEvidence } from './evidence.ts';
 import { explanationOf } from './explanation.ts';
 import { responseTo } from './response.ts';
 import type { IncidentDto, IncidentPageDto, IncidentsDto } from './schema.ts';
@@ -325,9 +327,10 @@ export const readIncident = async (
 ): Promise<IncidentPageDto> => {
   const engine = live();
   const { incident, around } = await findIncident(id, at);
-  const [{ events, isCut }, alerts] = await Promise.all([
+  const [{ events, isCut }, alerts, evidence] = await Promise.all([
     historyOf(engine, incident, around, at !== null),
     alertsOf(incident, at, lang),
+    readEvidence(engine, incident, around),
   ]);
   const response = await responseTo(engine, incident, alerts, incident.closedAt ?? around.at);
   return {
@@ -336,6 +339,7 @@ export const readIncident = async (
     worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? around.at)) / 2),
     at: iso(around.at),
     explanation: explanationOf(incident, events, await urlsOf(engine), lang),
+    evidence,
     causes: (incident.causes ?? []).map(({ since, text }) => ({ at: iso(since), text: textDto(text, lang) })),
     history: events.map((event) => ({
       ...eventDto(event, lang),
@@ -350,6 +354,15 @@ export const readIncident = async (
 
 export const ownIncident = async (id: string, owner: string | null): Promise<void> =>
   live().incidents.own(id, owner, owner ?? actor());
+
+/** @throws Problem `not-found`, or `conflict` if its clusters have recovered */
+export const lookAgain = async (id: string): Promise<LookAgainDto> => {
+  const { incident } = await findIncident(id, null);
+  const waitMs =
+    incident.endedAt === null ? await live().detection.lookAgain(incident.clusters, actor()) : null;
+  if (waitMs === null) throw new Problem('conflict', `no cluster of incident ${id} is in trouble now`);
+  return { waitMs: Math.ceil(waitMs) };
+};
 
 export const closeIncident = async (id: string): Promise<void> => live().incidents.close(id, actor());
 

@@ -1,9 +1,11 @@
 import { AT, choice, LANG } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
 
+import { LookAgainSchema } from './evidence-schema.ts';
 import {
   closeIncident,
   INCIDENTS_QUERY,
+  lookAgain,
   noteIncident,
   ownIncident,
   readIncident,
@@ -21,7 +23,7 @@ export const incidentRoutes = [
     handle: ({ query, lang }) => readIncidents({ ...query, lang }),
   }),
   route('get /api/incidents/{incident}', {
-    summary: 'One incident with its explanation, history, alerts and impacts',
+    summary: 'One incident with its explanation, evidence, history, alerts and impacts',
     query: {
       ...LANG,
       ...AT,
@@ -37,6 +39,12 @@ export const incidentRoutes = [
     body: OwnerRequestSchema,
     clusterScope: ({ params }) => scopeOfIncident(params.incident),
     handle: ({ params, body }) => ownIncident(params.incident, body.owner),
+  }),
+  route('post /api/incidents/{incident}/look-again', {
+    summary: 'Inspect the members of an open incident again, at most twice a minute',
+    answer: LookAgainSchema,
+    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    handle: ({ params }) => lookAgain(params.incident),
   }),
   route('post /api/incidents/{incident}/close', {
     summary: 'Close an incident that is over, without waiting for a quiet minute',

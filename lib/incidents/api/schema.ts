@@ -4,6 +4,8 @@ import { AlertSchema } from '#lib/alerting/api/schema.ts';
 import { EventSchema, SummarySchema } from '#lib/events/api/schema.ts';
 import { instant, LineSchema, TextSchema } from '#lib/http/schema.ts';
 
+import { EvidenceSchema } from './evidence-schema.ts';
+
 /** Schemas of `/api/incidents…`. An incident groups related problems. */
 
 export const IncidentSchema = z.object({
@@ -109,6 +111,8 @@ export const IncidentPageSchema = IncidentSchema.extend({
   acknowledgedAt: instant.nullable(),
   /** Null: no diagnosis was made, as for large groups. */
   explanation: ExplanationSchema.nullable(),
+  /** For each of its first five clusters. */
+  evidence: z.array(EvidenceSchema),
   /** The places that failed and the faults that members named, each with its beginning. Oldest first. */
   causes: z.array(z.object({ at: instant, text: TextSchema })),
   /** Oldest first. `isMinor`: a detail that a short history can omit. */

@@ -17,6 +17,9 @@ export const kubernetesKeys = z.strictObject({
     .array(z.string().regex(/^[a-z\d][a-z\d-]{0,62}$/, 'is no name of a namespace; write for example shop'))
     .default([])
     .describe('Where to look for clusters. Default: everywhere'),
+  read_logs: flag
+    .default(false)
+    .describe('Reads the last lines of a pod that is in trouble. That needs the right to `get` `pods/log`.'),
   return_within: positive
     .default(900_000)
     .describe(
@@ -30,6 +33,7 @@ export interface KubernetesConfig {
   /** Empty: all. */
   readonly namespaces: readonly string[];
   readonly returnWithinMs: Ms;
+  readonly readsLogs: boolean;
 }
 
 /** Null: it is off. `--kubeconfig` turns it on. @param file that of the configuration */
@@ -43,7 +47,8 @@ export const kubernetesConfig = (
     kubeconfig_file: named,
     namespaces,
     return_within: returnWithinMs,
+    read_logs: readsLogs,
   } = given ?? kubernetesKeys.parse({});
   const inFile = named === undefined ? null : path.resolve(path.dirname(file ?? '.'), named);
-  return { kubeconfig: byFlag ?? inFile, namespaces, returnWithinMs };
+  return { kubeconfig: byFlag ?? inFile, namespaces, returnWithinMs, readsLogs };
 };

@@ -20,6 +20,7 @@ export interface KubernetesDiscovery {
   beside<Config extends Given>(config: Config): Config;
   /** Null: it is on, but the pods haven't been listed yet. */
   platform(): Platform | null;
+  readonly readLog: Session['readLog'];
   /** Null: it is off. */
   session(): Pick<Session, 'account' | 'inventory' | 'errors'> | null;
 }
@@ -60,6 +61,7 @@ export const createKubernetesDiscovery = (options: SessionOptions): KubernetesDi
       };
     },
     platform: () => (running === null ? NO_PLATFORM : (running.session.inventory()?.platform ?? null)),
+    readLog: async (address, signal) => running?.session.readLog(address, signal) ?? [],
     session: () => running?.session ?? null,
   };
 };

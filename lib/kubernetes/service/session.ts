@@ -5,8 +5,12 @@ import { z } from 'zod';
 
 import type { ClusterConfig } from '#lib/detection/monitor-config.ts';
 import { connect } from '#lib/discovery/kubernetes/connection.ts';
+import type { KubernetesApi } from '#lib/discovery/kubernetes/network/api.ts';
+import { podLookup } from '#lib/model/clusters/pod.ts';
+import type { LogLine } from '#lib/model/evidence/evidence.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
+import { isHostPort, portOf } from '#lib/model/targets/host-port.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import { pause, repeat } from '#lib/runtime/clock.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
@@ -18,6 +22,8 @@ import type { KubernetesConfig } from '../config/keys.ts';
 import { isUnsettled, rememberedOf, takeInventory } from '../inventory.ts';
 import type { Given, Inventory, Remembered } from '../inventory.ts';
 import { UNVERIFIED } from '../login.ts';
+import { keyOf } from '../pod.ts';
+import { readPodLog } from './pod-logs.ts';
 import { openSaved } from './saved.ts';
 import { createSecrets } from './secrets.ts';
 import { openSource } from './source.ts';
@@ -45,6 +51,8 @@ export interface Session {
   inventory(): Inventory | null;
   clusters(): readonly ClusterConfig[];
   errors(): readonly string[];
+  /** The last lines of the pod at an address; none if there is no such pod, or logs aren't read. */
+  readLog(address: string | null, signal: AbortSignal): Promise<readonly LogLine[]>;
   /** Takes stock again soon, because what is given has changed. */
   review(): void;
 }
@@ -76,7 +84,7 @@ const ownAccount = (): string | null => {
 };
 
 export const startSession = (
-  { kubeconfig, namespaces, returnWithinMs }: KubernetesConfig,
+  { kubeconfig, namespaces, returnWithinMs, readsLogs }: KubernetesConfig,
   options: SessionOptions,
 ): Session => {
   const { connector, clock, given, signal } = options;
@@ -97,8 +105,11 @@ export const startSession = (
       ? clusterConfigOf(whereabouts, whereabouts.scheme === 'https' ? UNVERIFIED : OPEN_ACCESS, entry)
       : [];
   });
-  let connected: { readonly source: Source; readonly secrets: ReturnType<typeof createSecrets> } | null =
-    null;
+  let connected: {
+    readonly api: KubernetesApi;
+    readonly source: Source;
+    readonly secrets: ReturnType<typeof createSecrets>;
+  } | null = null;
   let failure: string | null = null;
   let currentAt = clock.mono();
   let reviewed = { at: -Infinity, tookMs: 0 };
@@ -183,7 +194,7 @@ export const startSession = (
         onChange: reviewSoon,
         signal,
       };
-      connected = { source: openSource(following, namespaces), secrets: createSecrets(following) };
+      connected = { api, source: openSource(following, namespaces), secrets: createSecrets(following) };
       failure = null;
     } catch (cause) {
       failure = messageOf(cause);
@@ -206,6 +217,15 @@ export const startSession = (
     inventory: () => inventory,
     clusters: () => clusters,
     errors,
+    readLog: async (address, ending) => {
+      if (!readsLogs || connected === null || inventory === null || address === null || !isHostPort(address))
+        return [];
+      const report = podLookup(inventory.platform.pods)(address);
+      const found = inventory.pods.find(
+        ({ pod, exists }) => exists && report && keyOf(pod) === keyOf(report),
+      );
+      return found === undefined ? [] : readPodLog(connected.api, found.pod, portOf(address, 0), ending);
+    },
     review: reviewSoon,
   };
 };

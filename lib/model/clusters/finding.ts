@@ -73,6 +73,8 @@ export interface StoredFinding {
   readonly limit?: NamedLimit | undefined;
   /** What Kubernetes says about its subjects. */
   readonly pods?: readonly MemberPod[] | undefined;
+  /** The setting that brings it about, if that has just been changed. */
+  readonly setting?: string | undefined;
 }
 
 export interface MemberPod extends PodCause {

@@ -55,6 +55,8 @@ export interface PodReport {
   readonly isFailing: boolean;
   /** How many replicas its operator makes a write wait for. Absent: it doesn't say. */
   readonly replicasNeeded?: number;
+  /** By container. */
+  readonly images?: Readonly<Record<string, string>>;
 }
 
 /** What Quorate knows of the Kubernetes that it watches. */

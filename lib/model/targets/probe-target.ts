@@ -79,6 +79,8 @@ export interface WireTarget<Request extends string = string> {
   /** Its name in `systems/service/registry.ts`. */
   readonly protocol: string;
   readonly request: Request;
+  /** For an inspection: what to run, in the server's language. The response has one result for each. */
+  readonly statements?: readonly string[];
   readonly host: string;
   readonly port: number;
   readonly isTls: boolean;

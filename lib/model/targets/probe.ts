@@ -57,7 +57,7 @@ export interface ProbeAnswer {
 }
 
 /** The gate's slots for the endpoints of a member. Its `status` is what it says about itself, without asking another server. */
-export type EndpointSlot = 'heartbeat' | 'status' | 'other';
+export type EndpointSlot = 'heartbeat' | 'status' | 'other' | 'inspection';
 
 /** An endpoint that is probed at its own interval. */
 export interface ProbeSpec {

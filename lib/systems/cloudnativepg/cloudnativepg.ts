@@ -8,6 +8,7 @@ import { hostOf } from '#lib/model/targets/host-port.ts';
 
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import { SLOTS } from '../postgresql/charts.ts';
+import { managedInspections } from '../postgresql/inspections.ts';
 import { standbyRules, statesBeside } from '../postgresql/standby.ts';
 import type { StandbyField } from '../postgresql/standby.ts';
 import { DEFAULT_PORT, timelineOf } from '../postgresql/status.ts';
@@ -185,6 +186,7 @@ export const cloudnativepg: System = {
     hasOwnLogin: true,
     addressOf: (probed) => addressAt(hostOf(probed), DEFAULT_PORT),
   },
+  inspections: managedInspections,
   commands: {
     requests: 'kubectl cnpg status',
     replication: 'kubectl cnpg status',

@@ -4,6 +4,7 @@ import { gauge, MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { indexing, INDEXING_PATH } from './indexing.ts';
+import { inspections } from './inspections.ts';
 import { KUBERNETES } from './kubernetes.ts';
 import { stats, STATS_PATH, watermarks, WATERMARKS_PATH } from './limits.ts';
 import { master, MASTER_PATH } from './master.ts';
@@ -115,6 +116,7 @@ export const elasticsearch: System<'dataNodes' | 'status' | 'masterStatus'> = {
     version: { ...OF_EACH, path: '/_nodes/_local/http?filter_path=nodes.*.version', intervalMs: 300_000 },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  inspections,
   commands: {
     requests: 'GET _nodes/hot_threads',
     replication: 'GET _cluster/allocation/explain',

@@ -5,6 +5,7 @@ import type { Histogram } from '#lib/model/clusters/reading.ts';
 
 import { gauge, perSecond, rate } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspectionsWith } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { DB_SIZE, limits, QUOTA } from './limits.ts';
@@ -194,6 +195,7 @@ export const etcd: System = {
   deniedStatus: [400],
   wrongRoleText: 'not supported for learner',
   clients: { writers: 'any', roleWithoutWrites: 'learner', hasRead: true, write: 'own' },
+  inspections: inspectionsWith(LOGIN),
   commands: {
     requests: 'etcdctl endpoint health --cluster',
     replication: 'etcdctl endpoint status --cluster',

@@ -4,6 +4,7 @@ import { COMMITS, UNHEARD } from '../key-charts.ts';
 import { channelRules } from '../mysql/channels.ts';
 import { usageRules } from '../mysql/usage.ts';
 import { mysqlEndpoint } from '../mysql/endpoint.ts';
+import { galeraInspections } from '../mysql/inspections.ts';
 import { loginWith, WRITE_GRANT } from '../mysql/login.ts';
 import type { System } from '../system.ts';
 import { trafficRules } from '../waiting.ts';
@@ -63,6 +64,7 @@ export const galera: System = {
     status: mysqlEndpoint('galera'),
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  inspections: galeraInspections,
   commands: {
     requests: 'SHOW PROCESSLIST',
     replication: "SHOW GLOBAL STATUS LIKE 'wsrep%'",

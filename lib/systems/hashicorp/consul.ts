@@ -2,6 +2,7 @@ import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { agentRules, configurationRules } from './agent.ts';
+import { consulInspections } from './inspections.ts';
 import { CONSUL_PODS } from './kubernetes.ts';
 import { consulRules } from './rules.ts';
 
@@ -35,6 +36,7 @@ export const consul: System = {
     },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  inspections: consulInspections,
   commands: {
     requests: 'consul info',
     replication: 'consul operator raft list-peers -stale',

@@ -2,6 +2,7 @@ import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { agentRules, configurationRules, peersRules } from './agent.ts';
+import { nomadInspections } from './inspections.ts';
 import { nomadRules } from './rules.ts';
 import { SCHEDULER_STATES } from './states.ts';
 
@@ -40,6 +41,7 @@ export const nomad: System<'raftServers'> = {
     },
   },
   clients: { writers: 'any', hasRead: true, write: 'own' },
+  inspections: nomadInspections,
   commands: {
     requests: 'nomad agent-info',
     replication: 'nomad operator raft list-peers -stale',

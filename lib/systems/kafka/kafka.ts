@@ -4,6 +4,7 @@ import type { FieldValue, GroupSeen } from '#lib/model/clusters/reading.ts';
 
 import { CONSUMER_LAG, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { rules } from './rules.ts';
@@ -160,6 +161,7 @@ export const kafka: System = {
   fields: { member, members, partitions: { ...partitions, ...replicaSets }, elections, consumers },
   groups: 'partition',
   clients: { writers: 'each', hasRead: true, write: 'own', addressOf: listedAddressOf },
+  inspections,
   commands: {
     requests: 'kafka-topics.sh --describe --under-min-isr-partitions',
     replication: 'kafka-topics.sh --describe --under-replicated-partitions',

@@ -10,6 +10,7 @@ import { createElectionList } from './elections.ts';
 import { createPartitionList } from './partitions.ts';
 import type { Call, Library } from './partitions.ts';
 import { describeQuorum, leaderStatus, LOG, voterStatus } from './quorum.ts';
+import { describeBroker } from './settings.ts';
 
 /**
  * A request over Kafka's protocol, whose response is converted to JSON:
@@ -17,9 +18,10 @@ import { describeQuorum, leaderStatus, LOG, voterStatus } from './quorum.ts';
  * - `members`: the controllers and brokers of the cluster.
  * - `partitions`: the partitions of all topics; only brokers know them.
  * - `consumers`: consumer groups, and how far each has read. All brokers are asked.
+ * - `settings`: those of the broker that is asked.
  * - `elections`: partitions whose new leader wasn't in sync, as the active controller recorded them.
  */
-export type KafkaRequest = 'member' | 'members' | 'partitions' | 'consumers' | 'elections';
+export type KafkaRequest = 'member' | 'members' | 'partitions' | 'consumers' | 'elections' | 'settings';
 
 /** Reads one node, whose responses become objects that the rules in `kafka.ts` read as JSON. */
 export interface KafkaReader {
@@ -142,7 +144,7 @@ const createCalls = (connect: (address: string) => Promise<Channel>) => {
 export const createKafkaReader = (
   library: Library,
   call: Call,
-  { isTls, exemptTopics = [] }: Pick<WireTarget, 'isTls' | 'exemptTopics'>,
+  { isTls, exemptTopics = [], ...own }: Pick<WireTarget, 'isTls' | 'exemptTopics' | 'host' | 'port'>,
   connect: (address: string) => Promise<Channel>,
 ): KafkaReader => {
   const callTo = createCalls(connect);
@@ -239,6 +241,7 @@ export const createKafkaReader = (
     members,
     partitions: ofBroker(partitions),
     consumers: ofBroker(consumers),
+    settings: ofBroker(() => describeBroker(library, call, own)),
     // The controllers' listener may be closed to us.
     elections: ofBroker(() => elections().catch(() => ({}))),
   };

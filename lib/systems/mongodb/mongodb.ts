@@ -3,6 +3,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { lag, usage } from './limits.ts';
@@ -177,6 +178,7 @@ export const mongodb: System = {
     usage: { ...SELDOM, protocol: 'mongodb', request: 'serverStatus', intervalMs: 30_000, optional: true },
   },
   clients: { writers: 'leader', roleWithoutWrites: 'arbiter', hasRead: true, write: 'own' },
+  inspections,
   commands: { requests: 'db.currentOp()', replication: 'rs.status()', election: 'rs.status()' },
   isProbedAtClientPort: true,
   liveness: 'hello',

@@ -6,6 +6,7 @@ import { trafficRules, waitsIn } from '../waiting.ts';
 
 import { channelRules } from './channels.ts';
 import { mysqlEndpoint } from './endpoint.ts';
+import { groupInspections } from './inspections.ts';
 import { LOCK_GRANTS, loginWith, WRITE_GRANT } from './login.ts';
 import { rules } from './rules.ts';
 import { STATES } from './states.ts';
@@ -82,6 +83,7 @@ export const mysqlGroupReplication: System = {
     ping: mysqlEndpoint('ping'),
   },
   clients: { writers: 'leader', hasRead: true, write: 'own' },
+  inspections: groupInspections,
   commands: {
     requests: 'SHOW PROCESSLIST',
     replication: 'SHOW PROCESSLIST',

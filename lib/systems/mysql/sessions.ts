@@ -17,12 +17,15 @@ export const TABLE_LOCKS_QUERY = `SELECT PROCESSLIST_ID AS id, ${OBJECT} AS obje
   FROM performance_schema.metadata_locks JOIN performance_schema.threads ON THREAD_ID = OWNER_THREAD_ID
   WHERE ${OBJECT} IN (SELECT ${OBJECT} FROM performance_schema.metadata_locks WHERE LOCK_STATUS = 'PENDING') LIMIT 2000`;
 /** MySQL 8 has moved these out of `information_schema`. */
-export const ROW_LOCKS_QUERIES = {
+const ROW_LOCKS_QUERIES = {
   performance: `SELECT r.PROCESSLIST_ID AS id, b.PROCESSLIST_ID AS blocker FROM performance_schema.data_lock_waits
     JOIN performance_schema.threads r ON r.THREAD_ID = REQUESTING_THREAD_ID JOIN performance_schema.threads b ON b.THREAD_ID = BLOCKING_THREAD_ID LIMIT 500`,
   information: `SELECT r.trx_mysql_thread_id AS id, b.trx_mysql_thread_id AS blocker FROM information_schema.INNODB_LOCK_WAITS
     JOIN information_schema.INNODB_TRX r ON r.trx_id = requesting_trx_id JOIN information_schema.INNODB_TRX b ON b.trx_id = blocking_trx_id LIMIT 500`,
 } as const;
+
+export const rowLocksQuery = (version: string): string =>
+  ROW_LOCKS_QUERIES[/^5\.|MariaDB/.test(version) ? 'information' : 'performance'];
 
 const WAITS_FOR_TABLE = /^Waiting for (?:.*lock|table flush)$/;
 const COMMITS = /^(?:waiting for handler commit|query end|commit|writing to binlog|waiting for disk space)/i;
@@ -171,13 +174,10 @@ const migrationsIn = (rows: readonly NamedRow[]): WaitSeen[] =>
       blocker: { session: id, ageMs, statement: verb.toUpperCase(), isIdle: false, command: '' },
     }));
 
-/** What the sessions of a server wait for. */
-export const waitsOf = (
-  { sessions: rows, tableLocks, rowLocks }: CloserLook,
-  endings = ENDINGS,
-): WaitSeen[] => {
+/** Each session with those that it waits for. */
+export const lockSessionsOf = ({ sessions: rows, tableLocks, rowLocks }: CloserLook): LockSession[] => {
   const all = rows.map(sessionOf);
-  const sessions = all.map((session, i): LockSession => {
+  return all.map((session, i): LockSession => {
     const { id, wait } = session;
     if (wait === null) return session;
     const isForRow = !waitsForTable(rows[i] ?? {});
@@ -190,11 +190,16 @@ export const waitsOf = (
       wait: { ...wait, blockers: likelyHolders(session, isForRow, all, rows), isGuessed: true },
     };
   });
+};
+
+/** What the sessions of a server wait for. */
+export const waitsOf = (look: CloserLook, endings = ENDINGS): WaitSeen[] => {
+  const { sessions: rows } = look;
   const commits = rows.filter(
     (row) => Number(row.time) > 0 && isCommitting(row) && !(Number(row.modified) > LARGE_ROWS),
   );
   const [first] = commits.toSorted((a, b) => Number(b.time) - Number(a.time) || Number(a.id) - Number(b.id));
-  const queues = [...lockQueues(sessions, endings), ...migrationsIn(rows)];
+  const queues = [...lockQueues(lockSessionsOf(look), endings), ...migrationsIn(rows)];
   return first === undefined
     ? queues
     : [

@@ -35,7 +35,8 @@ export const countersOf = (variables: Variables): object => {
 };
 
 /** What MySQL and MariaDB may run out of. */
-export const usageRules: Rules = {
+export const usageRules: Rules<'serverVersion'> = {
+  serverVersion: { json: 'usage.version' },
   refusedClients: { json: 'refusedClients' },
   // The rest names the distribution, and whether a log is on.
   version: { json: 'usage.version', capture: String.raw`^([\d.]+)` },

@@ -5,6 +5,7 @@ import { hostOf } from '#lib/model/targets/host-port.ts';
 
 import { gauge, rate, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { losses } from './losses.ts';
@@ -270,6 +271,7 @@ export const nats: System = {
   leadership: 'named',
   electionTimeoutMs: 5000,
   peerSilenceMs: 5000,
+  inspections,
   commands: {
     requests: 'GET /healthz',
     replication: 'GET /healthz',

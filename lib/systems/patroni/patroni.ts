@@ -3,6 +3,7 @@ import { isStrings } from '#lib/consensus/readings/statement.ts';
 
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import {
@@ -245,6 +246,7 @@ export const patroni: System = {
     hasOwnLogin: true,
     addressOf: postgresAddressOf,
   },
+  inspections,
   commands: { requests: 'patronictl list', replication: 'patronictl list', election: 'patronictl list' },
   termKind: 'timeline',
   logUnit: 'byte',

@@ -8,6 +8,7 @@ import type { System } from '../system.ts';
 import { trafficRules } from '../waiting.ts';
 
 import { SLOTS, UNARCHIVED } from './charts.ts';
+import { inspections } from './inspections.ts';
 import { standbyRules, statesBeside, writesBeside } from './standby.ts';
 import type { StandbyField } from './standby.ts';
 import { STATES } from './states.ts';
@@ -122,6 +123,7 @@ export const postgresql: System = {
   liveness: 'status',
   fields: { status },
   clients: { writers: 'leader', roleWithoutWrites: 'standby', hasRead: true, write: 'own' },
+  inspections,
   commands: {
     requests: 'SELECT * FROM pg_stat_activity',
     replication: 'SELECT * FROM pg_stat_wal_receiver',

@@ -7,7 +7,7 @@ import type { Neighbors } from '../neighbors.ts';
 import { COUNTERS, Counters, SESSIONS, Sessions, TRAFFIC, waitsOf } from './sessions.ts';
 
 /** The settings last only for the message, which is one transaction. That also suits PgBouncer. */
-const message = (timeoutMs: number, value: string): string =>
+export const message = (timeoutMs: number, value: string): string =>
   `SET LOCAL statement_timeout = ${timeoutMs}; SET LOCAL search_path = pg_catalog; SELECT ${value} AS value`.replaceAll(
     /\n */g,
     ' ',

@@ -5,6 +5,8 @@ import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 
 import { gauge, LEADERLESS, UNDER_REPLICATED } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { MANAGEMENT, METRICS_PORT, TLS_API_PORT, TLS_METRICS_PORT } from './api.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { nodesAmong } from './members.ts';
@@ -14,14 +16,8 @@ import { NODE_STATES, VHOST_STATES } from './states.ts';
 import { status, STATUS_PATH, statusReader } from './status.ts';
 import { vhosts } from './virtual-hosts.ts';
 
-const METRICS_PORT = 15_692;
-const TLS_METRICS_PORT = 15_691;
-const TLS_API_PORT = 15_671;
 const API = {
-  port: 15_672,
-  portBy: { [TLS_METRICS_PORT]: TLS_API_PORT },
-  needsLogin: true,
-  expects: ['password', 'token'],
+  ...MANAGEMENT,
   // All requests hang while a node is cut off. One with a longer timeout would hold up the list of queues, and hide that.
   timeoutMs: 5000,
 } as const;
@@ -229,6 +225,7 @@ export const rabbitmq: System = {
   electionTimeoutMs: 5000,
   // Nodes notice a silent one after `net_ticktime`, 60 s by default, and a quarter more.
   peerSilenceMs: 75_000,
+  inspections,
   commands: {
     requests: 'rabbitmq-diagnostics status',
     replication: 'rabbitmq-diagnostics cluster_status',

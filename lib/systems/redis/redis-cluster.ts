@@ -9,10 +9,12 @@ import type { System } from '../system.ts';
 import { groupsOf, membersOf, parseNodes, peersOf, shardsOf } from './cluster-nodes.ts';
 import type { ClusterNode } from './cluster-nodes.ts';
 import { connections } from './connections.ts';
+import { inspections } from './inspections.ts';
 import { AS_CLUSTER } from './kubernetes.ts';
 import { limits } from './limits.ts';
+import { login } from './login.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
-import { login, REJECTED } from './redis.ts';
+import { REJECTED } from './redis.ts';
 import { rules } from './rules.ts';
 import { CLUSTER_STATES } from './states.ts';
 import { VERSION, version } from './version.ts';
@@ -118,6 +120,7 @@ export const redisCluster: System = {
   electionTimeoutMs: 2000,
   // By default, nodes ping each other at least every 7.5 s, and wait 15 s for the reply (`cluster-node-timeout`).
   peerSilenceMs: 25_000,
+  inspections,
   commands: {
     requests: 'redis-cli CLIENT LIST',
     replication: 'redis-cli INFO replication',

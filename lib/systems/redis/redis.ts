@@ -4,8 +4,10 @@ import { gauge, LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import type { System } from '../system.ts';
 
 import { connections } from './connections.ts';
+import { inspections } from './inspections.ts';
 import { WITH_SENTINEL } from './kubernetes.ts';
 import { limits } from './limits.ts';
+import { login } from './login.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
 import { rules } from './rules.ts';
 import { INFO_STATES, SENTINEL_STATES } from './states.ts';
@@ -129,8 +131,6 @@ const appointment: Rules<'masterFlags'> = {
   },
 };
 
-export const login = { user: 'AUTH {username} {password}\r\n', password: 'AUTH {password}\r\n' } as const;
-
 /** Redis 6.2 and later, or Valkey, alone or with Sentinel. Each sentinel lists all servers and the other sentinels. */
 export const redis: System = {
   id: 'redis',
@@ -195,6 +195,7 @@ export const redis: System = {
   leadership: 'appointed',
   electionTimeoutMs: 2000,
   peerSilenceMs: 5000,
+  inspections,
   commands: {
     requests: 'redis-cli CLIENT LIST',
     replication: 'redis-cli INFO replication',

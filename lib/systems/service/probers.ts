@@ -130,7 +130,8 @@ export const createQueuedProber = (
     open: (onClosed) =>
       withTokenRenewal(createProber(target, { ...options, onReset: onClosed }), target, options),
   });
-  if (slot === 'heartbeat') return prober;
+  // Inspections are rare, and remember their own refusals.
+  if (slot === 'heartbeat' || slot === 'inspection') return prober;
   const isAnonymous = target.kind === 'http' && !hasCredentials(target.access);
   return withEndpointPause(
     prober,

@@ -2,6 +2,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { COMMITS, gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { requests } from './requests.ts';
@@ -166,6 +167,7 @@ export const vault: System = {
     },
   },
   clients: { writers: 'any', hasRead: true, write: 'own', needsRole: true },
+  inspections,
   commands: {
     requests: 'vault status',
     replication: 'vault operator raft autopilot state',

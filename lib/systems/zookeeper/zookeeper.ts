@@ -5,6 +5,7 @@ import { isMembers } from '#lib/model/clusters/reading.ts';
 
 import { gauge, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
+import { inspections } from './inspections.ts';
 
 import { KUBERNETES } from './kubernetes.ts';
 import { numberOf, syncing, waiting } from './progress.ts';
@@ -226,6 +227,7 @@ export const zookeeper: System = {
   // Followers keep following a silent leader for `syncLimit` ticks: 10 s by default.
   peerSilenceMs: 12_000,
   indexPerTerm: true,
+  inspections,
   commands: {
     requests: 'zkServer.sh status',
     replication: 'zkServer.sh status',

@@ -61,6 +61,7 @@ const INCIDENT: IncidentPageDto = {
   expiredUntil: null,
   haveNotesExpired: false,
   alerts: [],
+  evidence: [],
   impacts: [
     {
       cluster: 'kv',

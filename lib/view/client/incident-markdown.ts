@@ -7,6 +7,7 @@ import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import type { Translate } from '#lib/messages/translator.ts';
 import type { Text } from '#lib/model/text.ts';
 
+import { evidenceMarkdown } from './evidence-markdown.ts';
 import { turningPoints } from './turning-points.ts';
 
 /** Names and notes come from users, and must not become links, images or HTML. */
@@ -75,6 +76,8 @@ export const incidentMarkdown = (
     const others = more === 0 ? '' : ` ${word('ui.more-like-it', { count: more })}`;
     return `- ${clockTime(at, lang, began.getTime())} ${write(text).replaceAll('\n', '\n  ')}${others}${by}`;
   });
+  const time = (at: string): string => clockTime(at, lang, began.getTime());
+  const evidence = incident.evidence.flatMap((each) => evidenceMarkdown(each, { write, escaped, time }));
   return [
     `# ${word('incidents.one', { id })}`,
     write(summary.title),
@@ -82,6 +85,7 @@ export const incidentMarkdown = (
       ? [word('incidents.unmonitored-since', { endedAt })]
       : []),
     facts.flatMap(([code, value]) => (value === null ? [] : [`- **${word(code)}**: ${value}`])).join('\n'),
+    ...(evidence.length === 0 ? [] : [`## ${word('incidents.evidence')}`, ...evidence]),
     `## ${word('incidents.what')}`,
     lines.join('\n'),
     `${word('incidents.times-in', { zone })} ${url}`,

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { RequestOptions } from 'node:https';
 import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
 
 import type { KubeConfig } from '@kubernetes/client-node';
 import { z } from 'zod';
@@ -17,6 +18,8 @@ type Query = Readonly<Record<string, string | undefined>>;
 /** The Kubernetes API, which can only be read through this. Errors of the server have its HTTP status as their `code`. */
 export interface KubernetesApi {
   get(path: string, query: Query, signal: AbortSignal): Promise<unknown>;
+  /** For a response that isn't JSON. The query must limit its size. */
+  text(path: string, query: Query, signal: AbortSignal): Promise<string>;
   /**
    * Passes on the events of a watch until the server ends it.
    * @param onOpen is called when the server has accepted it
@@ -69,6 +72,7 @@ export const openApi = (connection: KubeConfig): KubernetesApi => {
   };
   return {
     get: async (...request) => jsonIn(await send(...request)),
+    text: async (...request) => text(await send(...request)),
     watch: async (path, query, signal, { onOpen, onEvent }) => {
       const watching = { ...query, watch: 'true', allowWatchBookmarks: 'true', timeoutSeconds: `${WATCH_S}` };
       const response = await send(path, watching, signal);

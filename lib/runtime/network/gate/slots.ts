@@ -61,12 +61,20 @@ export class Slots<Request extends SlotRequest> {
 
   blockerOf({ slot, name, isDecisive = false }: SlotRequest): Overdue<Request> | undefined {
     if (this.overdue.length === 0) return undefined;
+    // An inspection is never needed for a verdict. It gets no second try, and none while the member doesn't speak about itself.
+    if (slot === 'inspection')
+      return (
+        this.overdue.find(({ request }) => [slot, 'heartbeat', 'status'].includes(request.slot)) ??
+        this.overdue[CROWDED - 1]
+      );
     const inSlot = this.overdue.filter(({ request }) => request.slot === slot);
     const own = inSlot.findLast(({ request }) => request.name === name);
     if (own !== undefined && this.timeoutsOf(own.request) >= TRIES) return own;
     if (own === undefined && isDecisive) return undefined;
     const isFull = inSlot.length >= TRIES || inSlot.some(({ request }) => request.fillsSlot);
-    const isCrowded = slot !== 'heartbeat' && this.overdue.length >= CROWDED;
+    const isCrowded =
+      slot !== 'heartbeat' &&
+      this.overdue.filter(({ request }) => request.slot !== 'inspection').length >= CROWDED;
     // A member that doesn't even speak about itself has enough to do. Its clients' view is still worth one request.
     const silent = ['heartbeat', 'status'].find(
       (each) => slot !== 'heartbeat' && slot !== each && this.isSilent(each),

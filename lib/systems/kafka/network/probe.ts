@@ -20,6 +20,8 @@ type KafkaTarget = WireTarget<KafkaRequest>;
 /** One node that doesn't respond mustn't use up the time of a request to several. */
 const OTHERS_MS: Ms = 2500;
 
+const isOfOneNode = (request: string): boolean => request === 'member' || request === 'settings';
+
 /** Closes connections when it is aborted. */
 type Stop = AbortController;
 
@@ -42,7 +44,7 @@ const createConnecting = (
   onSocket: (socket: Socket) => void = () => undefined,
 ) => {
   const options = { ...given, onSocket };
-  const open = target.request === 'member' ? openPlainChannel : openAwaitedChannel;
+  const open = isOfOneNode(target.request) ? openPlainChannel : openAwaitedChannel;
   const own = addressAt(target.host, target.port);
   const [seed = own] = target.others;
   let addresses: readonly HostPort[] = [
@@ -163,7 +165,7 @@ export const createKafkaProber = (target: KafkaTarget, options: ProberOptions): 
   let isBroker = false;
   const open: SessionKind['open'] = async (stop, given) => {
     onSocket = given;
-    const { connection, reader } = await (request === 'member' ? connectTo(own, stop) : connect(stop));
+    const { connection, reader } = await (isOfOneNode(request) ? connectTo(own, stop) : connect(stop));
     return {
       read: async () => {
         const response = await reader.read(request);
@@ -186,5 +188,5 @@ export const kafkaProtocol: WireProtocol = {
   loadsLibrary: true,
   // It pauses by itself, at each node that it turns to.
   loginPause: 'never',
-  isRoaming: (request) => request !== 'member',
+  isRoaming: (request) => !isOfOneNode(request),
 };

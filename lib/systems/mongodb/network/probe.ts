@@ -2,7 +2,7 @@ import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import { classify, messageOf } from '#lib/probes/probe-result.ts';
 import type { Prober, ProberOptions } from '#lib/probes/probe-result.ts';
 import { createSessionProber } from '#lib/probes/session-probe.ts';
-import type { SessionKind } from '#lib/probes/session-probe.ts';
+import type { Session, SessionKind } from '#lib/probes/session-probe.ts';
 import { createStatementGate } from '#lib/probes/statement-gate.ts';
 import type { Wait } from '#lib/runtime/network/gate/waits.ts';
 import type { WireProtocol } from '#lib/systems/service/driver.ts';
@@ -60,6 +60,10 @@ const createMongoProber = (target: WireTarget<MongoCommand>, options: ProberOpti
           signal,
           onSocket,
         );
+        const onClose: Session['onClose'] = (closed) => void socket.once('close', closed);
+        const { statements } = target;
+        if (statements !== undefined)
+          return { read: () => Array.fromAsync(statements, (each) => send(JSON.parse(each))), onClose };
         const run: MongoConnection['run'] = (request) => {
           const [name = ''] = Object.keys(request);
           // The pause of logins repeats a command that is denied to a user. Without `dbStats`, the rest is still read.
@@ -74,7 +78,7 @@ const createMongoProber = (target: WireTarget<MongoCommand>, options: ProberOpti
             command === 'serverStatus'
               ? readUsage(run)
               : run({ [command]: 1, ...(command === 'currentOp' && NO_OPERATIONS), $db: 'admin' }),
-          onClose: (closed) => void socket.once('close', closed),
+          onClose,
         };
       },
       describe,

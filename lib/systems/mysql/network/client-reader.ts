@@ -9,7 +9,7 @@ import {
   seesSessions,
   mayWait,
   replicasIn,
-  ROW_LOCKS_QUERIES,
+  rowLocksQuery,
   SESSIONS_QUERY,
   sessionsIn,
   TABLE_LOCKS_QUERY,
@@ -42,7 +42,7 @@ export const createClientReader = (connection: MysqlConnection, clock: Clock): (
   const maySee = atMostEvery(LIMITS_MS, clock, async () => seesSessions(await rowsOf(GRANTS_QUERY)));
   const lookCloser = async (listed: readonly NamedRow[], version: string): Promise<WaitSeen[]> => {
     const sessions = sessionsIn(listed, await rowsOf(TRANSACTIONS_QUERY));
-    const ofRows = ROW_LOCKS_QUERIES[/^5\.|MariaDB/.test(version) ? 'information' : 'performance'];
+    const ofRows = rowLocksQuery(version);
     return waitsOf(
       {
         sessions,

@@ -14,7 +14,8 @@ import type { WireProtocol } from '#lib/systems/service/driver.ts';
 
 import type { MysqlStatus } from '../endpoint.ts';
 import { connectMysql } from './connection.ts';
-import { gated, waitAfter } from './gated.ts';
+import type { MysqlConnection } from './connection.ts';
+import { gated, unlessRefused, waitAfter } from './gated.ts';
 import { READERS } from './status-readers.ts';
 
 const PING = 'SELECT 1';
@@ -66,6 +67,10 @@ export const refusalOfMysql = ({
 /** A handshake that we abandon counts towards a ban, and a waiting statement keeps its thread. */
 export const waitOf = ({ bytesRead }: Socket): Wait => (bytesRead === 0 ? 'ungreeted' : 'uncancellable');
 
+/** Only the first statement must succeed. The others add to it, if the server has them and allows them. */
+const inspect = ({ namedRows }: MysqlConnection, statements: readonly string[]): Promise<object> =>
+  Array.fromAsync(statements, (sql, i) => (i === 0 ? namedRows(sql) : unlessRefused(namedRows(sql), [])));
+
 /** Queries a database server for its status in a cluster. */
 const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptions): Prober =>
   createSessionProber(
@@ -73,6 +78,9 @@ const createMysqlProber = (target: WireTarget<MysqlStatus>, options: ProberOptio
     {
       open: async ({ signal }, onSocket) => {
         const connection = await connectMysql(target, options.connector, signal, onSocket);
+        const { statements } = target;
+        if (statements !== undefined)
+          return { read: () => inspect(connection, statements), onClose: connection.onClose };
         if (target.request === 'ping')
           return { read: () => connection.rows(PING), onClose: connection.onClose };
         const own = gated(connection, createStatementGate(target, options, waitAfter));

@@ -7,6 +7,7 @@ import { trafficRules, waitsIn } from '#lib/systems/waiting.ts';
 
 import { channelRules } from '../channels.ts';
 import { mysqlEndpoint } from '../endpoint.ts';
+import { replicationInspections } from '../inspections.ts';
 import { LOCK_GRANTS, loginWith, WRITE_GRANT } from '../login.ts';
 import { usageRules } from '../usage.ts';
 import { STATES, statesBeside, writesBeside } from './states.ts';
@@ -100,6 +101,7 @@ export const mysql: System = {
   liveness: 'ping',
   fields: { status },
   clients: { writers: 'leader', roleWithoutWrites: 'replica', hasRead: true, write: 'own' },
+  inspections: replicationInspections,
   commands: {
     requests: 'SHOW PROCESSLIST',
     replication: 'SHOW REPLICA STATUS',

@@ -10,7 +10,7 @@ import { isShuttingDown } from './shutdowns.ts';
 /** Without the read check, nothing else would end our session for a smart shutdown. A new one also reads the files again. */
 const SESSION_MS: Ms = 30_000;
 
-const createProber = (target: WireTarget<'status'>, options: ProberOptions): Prober => {
+const createProber = (target: WireTarget, options: ProberOptions): Prober => {
   const { clock } = options;
   let openedAt: Ms = Infinity;
   let isInTheWay = false;
@@ -20,7 +20,8 @@ const createProber = (target: WireTarget<'status'>, options: ProberOptions): Pro
       open: async ({ signal }, onSocket) => {
         openedAt = clock.mono();
         isInTheWay = false;
-        const { openStatusSession } = await import('./status-session.ts');
+        const { openInspection, openStatusSession } = await import('./status-session.ts');
+        if (target.statements !== undefined) return openInspection(target, options, signal, onSocket);
         return openStatusSession(target, options, signal, onSocket, () => (isInTheWay = true));
       },
       describe,

@@ -5,6 +5,7 @@ import type { Client } from 'pg';
 import { z } from 'zod';
 
 import { codeOf } from '#lib/model/code-of.ts';
+import type { WireTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { ClientError } from '#lib/probes/client-attempt.ts';
 import type { ProberOptions } from '#lib/probes/probe-result.ts';
@@ -108,6 +109,20 @@ const connect = async (
     setImmediate(destroy);
   };
   return client;
+};
+
+/** Logs in to a server, to run the statements of an inspection. Each selects one value. */
+export const openInspection = async (
+  place: Place & Pick<WireTarget, 'statements'>,
+  options: ProberOptions,
+  signal: AbortSignal,
+  onSocket: (socket: Socket) => void,
+): Promise<Session> => {
+  const client = await connect(place, options, signal, onSocket).catch(rethrowLogin);
+  return {
+    read: () => Array.fromAsync(place.statements ?? [], (each) => valueOf(client, each).catch(rethrow)),
+    onClose: (closed) => void client.once('end', closed),
+  };
 };
 
 /**

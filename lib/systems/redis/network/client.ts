@@ -12,7 +12,7 @@ import { NotPermitted, TurnedAway, unlessTurnedAway } from '#lib/systems/service
 import type { SystemClient } from '#lib/systems/service/driver.ts';
 import { readOrConnect } from '#lib/systems/service/read-or-connect.ts';
 
-import { login } from '../redis.ts';
+import { login } from '../login.ts';
 
 const WRONG_PASSWORD = /^(?:WRONGPASS|ERR invalid password)/;
 const OF_THE_CHECK = /^(?:NOAUTH|NOPERM|DENIED|ERR (?:unknown command|AUTH))/;

@@ -1,0 +1,1 @@
+export const login = { user: 'AUTH {username} {password}\r\n', password: 'AUTH {password}\r\n' } as const;

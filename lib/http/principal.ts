@@ -17,6 +17,15 @@ export const principal = (): Principal => principals.getStore() ?? LOCAL;
 /** The name that is recorded with a change. */
 export const actor = (): string => principal().name;
 
+/** Whether the sender may read only one cluster. */
+export const isConfined = (): boolean => principal().cluster !== null;
+
+/** Whether the sender may read something. A token for one cluster may only if it belongs to that cluster alone. */
+export const mayRead = (scope: ClusterScope): boolean => {
+  const { cluster } = principal();
+  return cluster === null || isWithin(scope, [cluster]);
+};
+
 /** The start of the message that rejects an editor of some clusters. */
 export const clusterEditorText = ({ kind, name, editorOf }: Principal): string =>
   `${kind === 'token' ? 'the API token' : 'the account'} "${name}" may only change what belongs to ${editorOf.join(', ')}`;

@@ -5,7 +5,7 @@ import { recordChange } from '#lib/accounts/api/audit.ts';
 import { scopeOfNodes } from '#lib/alerting/api/cluster-scopes.ts';
 import { SIX_HOURS_MS } from '#lib/events/api/read-events.ts';
 import { textDto } from '#lib/http/dto.ts';
-import { actor } from '#lib/http/principal.ts';
+import { actor, mayRead } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
@@ -58,10 +58,14 @@ export const stateRoutes = [
   }),
   route('get /api/clusters', {
     summary: 'Clusters, worst first',
+    isByCluster: true,
     query: { ...LANG, ...AT },
     isBatched: true,
     answer: ClustersSchema,
-    handle: ({ query, lang }) => readClusters({ lang, at: query.at }),
+    handle: async ({ query, lang }) => {
+      const { at, clusters } = await readClusters({ lang, at: query.at });
+      return { at, clusters: clusters.filter(({ id }) => mayRead([id])) };
+    },
   }),
   route('get /api/clusters/{cluster}', {
     summary: 'One cluster, whole',

@@ -135,6 +135,9 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
 
 /** What a token for the cluster `x` can read without naming it. */
 const OF_ONE_CLUSTER = [
+  'get /api/clusters',
+  'get /api/incidents/{incident}',
+  'get /api/ok-to-stop',
   'get /api/clusters/{cluster}',
   'get /api/clusters/{cluster}/groups',
   'get /api/clusters/{cluster}/restart-plan',

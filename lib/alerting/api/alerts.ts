@@ -5,6 +5,7 @@ import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { alertOf } from '#lib/events/reduce.ts';
 import { currentTitles, iso, isoOrNull, textDto, visibleOrNull } from '#lib/http/dto.ts';
+import { isConfined, mayRead, principal } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { AT, choices, count, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
@@ -180,6 +181,18 @@ const alertDto = (
   };
 };
 
+/** For a token for one cluster. The silence, the inhibiting alert and the messages of an alert may be about others, too. */
+const confinedAlertDto = (
+  shown: LiveAlert,
+  fired: ReadonlyMap<string, number>,
+  at: Ms,
+  lang: Lang,
+): AlertDto => {
+  const { deliveries: _deliveries, ...alert } = alertDto(shown, fired, new Map(), new Map(), at, lang);
+  const clusters = alert.clusters.filter((id) => mayRead([id]));
+  return { ...alert, clusters, inhibitedBy: null, notification: null };
+};
+
 export const ALERTS_QUERY = {
   ...LANG,
   ...AT,
@@ -206,7 +219,8 @@ export const readAlerts = async (
   if (countTerms(query.q ?? '') > MAX_FILTER_TERMS)
     throw new Problem('bad-request', `q: more than ${MAX_FILTER_TERMS} terms; leave some out`, 'q');
   const engine = live();
-  const { cluster, incident, lang } = query;
+  const { incident, lang } = query;
+  const cluster = principal().cluster ?? query.cluster;
   const states: readonly ListedState[] = query.state ?? ACTIVE;
   const start = query.cursor ?? 0;
   const now = alertSnapshot(engine, query.at);
@@ -247,7 +261,11 @@ export const readAlerts = async (
     externalLabels: visibleLabels(asked.externalLabels),
     total: listing.total,
     names: listing.names.map((each) => ({ ...each, rule: visible(each.rule) })),
-    alerts: shown.map((alert) => alertDto(alert, fired, silenceOf, listing.inhibitors, at, lang)),
+    alerts: shown.map((alert) =>
+      isConfined()
+        ? confinedAlertDto(alert, fired, at, lang)
+        : alertDto(alert, fired, silenceOf, listing.inhibitors, at, lang),
+    ),
     next: listing.alerts.length < listing.total ? String(listing.alerts.length) : null,
   };
 };

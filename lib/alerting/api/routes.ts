@@ -18,6 +18,7 @@ import {
 export const alertRoutes = [
   route('get /api/alerts', {
     summary: 'Alerts, the most urgent first',
+    isByCluster: true,
     query: ALERTS_QUERY,
     answer: AlertsSchema,
     isBatched: true,

@@ -2,6 +2,7 @@ import 'server-only';
 
 import { iso } from '#lib/http/dto.ts';
 import { mapInTurns } from '#lib/http/in-turns.ts';
+import { isConfined, mayRead } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { choice, choices, instant, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
@@ -9,6 +10,7 @@ import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { IncidentStatusSchema } from '../projection.ts';
 import { eventDto } from './dto.ts';
 import type { EventDensityDto, EventsDto } from './schema.ts';
 import { live } from './services.ts';
@@ -49,6 +51,15 @@ export const EVENTS_QUERY = {
   order: choice(['newest', 'oldest'], 'newest first, or oldest'),
 };
 
+/**
+ * An event about an incident is filed under the first of its clusters, and tells of them all. Notes and owners have only
+ * its number, so a token for one cluster gets them with the incident.
+ */
+const isReadable = ({ kind, detail }: Event): boolean =>
+  !isConfined() ||
+  !(kind === 'annotation' || kind.startsWith('incident.')) ||
+  mayRead(IncidentStatusSchema.safeParse(detail.incident).data?.clusters ?? null);
+
 export const readEvents = async (query: QueryOf<typeof EVENTS_QUERY>): Promise<EventsDto> => {
   const { from, to, at, kind, cluster, node, alert, limit, cursor, order, lang } = query;
   const { events, next } = await live().history.readEvents(
@@ -57,7 +68,7 @@ export const readEvents = async (query: QueryOf<typeof EVENTS_QUERY>): Promise<E
     cursor === null ? null : String(cursor),
     order ?? 'newest',
   );
-  return { events: await mapInTurns(events, (event) => eventDto(event, lang)), next };
+  return { events: await mapInTurns(events.filter(isReadable), (event) => eventDto(event, lang)), next };
 };
 
 export const readEventDensity = async (from: Ms, to: Ms, buckets: number): Promise<EventDensityDto> => {

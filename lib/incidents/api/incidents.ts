@@ -12,7 +12,7 @@ import type { IncidentStatus } from '#lib/events/projection.ts';
 import { closedIncidentOf } from '#lib/events/reduce.ts';
 import type { ClosedIncident } from '#lib/events/reduce.ts';
 import { currentTitles, iso, isoOrNull, textDto } from '#lib/http/dto.ts';
-import { actor } from '#lib/http/principal.ts';
+import { actor, mayRead } from '#lib/http/principal.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import { AT, choices, LANG, page, text } from '#lib/http/query.ts';
@@ -80,6 +80,9 @@ const findClosed = async (
   return undefined;
 };
 
+/** The sentences of an incident tell of all its clusters, so none of it can be shown to a reader of only one. */
+const isReadable = ({ clusters }: Shown): boolean => mayRead(clusters);
+
 const stateOf = ({ closedAt, endedAt }: Shown): IncidentDto['state'] =>
   closedAt !== undefined ? 'closed' : endedAt === null ? 'open' : 'ending';
 
@@ -142,9 +145,9 @@ export const readIncidents = async (query: QueryOf<typeof INCIDENTS_QUERY>): Pro
   const start = query.cursor ?? 0;
   const now = nodeSnapshot(engine, query.at);
   const [state, lasting] = await Promise.all([now.state(), openIncidents(engine, query.at)]);
-  const open = lasting.toSorted(
-    (a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null) || b.since - a.since,
-  );
+  const open = lasting
+    .filter(isReadable)
+    .toSorted((a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null) || b.since - a.since);
   const status = (query.q ?? '').toLowerCase().split(/\s+/).filter(Boolean);
   const matchingOf = (incidents: readonly Shown[]): IncidentDto[] =>
     incidents
@@ -155,7 +158,8 @@ export const readIncidents = async (query: QueryOf<typeof INCIDENTS_QUERY>): Pro
   const end = start + query.limit;
   const matching = matchingOf(open);
   for await (const part of states.has('closed') ? closedBy(engine, state.at) : [])
-    if (matching.push(...matchingOf(part.filter(({ into }) => into === null))) > end) break;
+    if (matching.push(...matchingOf(part.filter((each) => each.into === null && isReadable(each)))) > end)
+      break;
   const current = open.filter(({ endedAt }) => endedAt === null);
   return {
     at: iso(state.at),
@@ -201,6 +205,7 @@ const historyOf = async (
   const read = new Set(during.events.map(({ key }) => key));
   const events = [...during.events, ...others.events.filter(({ key }) => !read.has(key))]
     .filter((event) => isOfIncident(incident, event, mustAgree))
+    .filter(({ cluster }) => cluster === null || mayRead([cluster])) // a node may be in several
     .toSorted((a, b) => a.at - b.at);
   // The details of a large outage would otherwise take the place of its end.
   const kept = events.length > MAX_HISTORY ? events.filter((event) => !isMinor(event)) : events;
@@ -298,7 +303,8 @@ const findIncident = async (id: string, at: Ms | null): Promise<{ incident: Show
   const [state, open] = await Promise.all([now.state(), openIncidents(engine, at)]);
   const incident: Shown | undefined =
     open.find((each) => each.id === id) ?? (await findClosed(engine, id, state.at));
-  if (incident === undefined) throw new Problem('not-found', `no incident has the number ${id}`);
+  if (incident === undefined || !isReadable(incident))
+    throw new Problem('not-found', `no incident has the number ${id}`);
   // Its clusters may not be monitored any more, but they were when it was closed.
   const around =
     incident.closedAt === undefined

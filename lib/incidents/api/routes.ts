@@ -17,6 +17,7 @@ import { IncidentPageSchema, IncidentsSchema, NoteRequestSchema, OwnerRequestSch
 export const incidentRoutes = [
   route('get /api/incidents', {
     summary: 'Trouble that belongs together: open incidents, then closed ones, newest first',
+    isByCluster: true,
     query: INCIDENTS_QUERY,
     isBatched: true,
     answer: IncidentsSchema,
@@ -24,6 +25,7 @@ export const incidentRoutes = [
   }),
   route('get /api/incidents/{incident}', {
     summary: 'One incident with its explanation, evidence, history, alerts and impacts',
+    isByCluster: true,
     query: {
       ...LANG,
       ...AT,

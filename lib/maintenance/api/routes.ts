@@ -14,6 +14,7 @@ import { SELECTOR_KINDS } from '#lib/model/clusters/selection.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { confinedAnswer, requireReadable } from './confined.ts';
 import { clusterAnswerDto, hinderedDto, maintenanceDto, stopAnswerDto } from './dto.ts';
 import {
   MaintenanceDraftSchema,
@@ -83,6 +84,7 @@ const begin = async (body: z.output<typeof MaintenanceDraftSchema>, lang: Lang):
 export const maintenanceRoutes = [
   route('get /api/ok-to-stop', {
     summary: 'Whether all clusters keep working if some nodes, hosts, racks or zones stop now',
+    isByCluster: true,
     query: QUESTION,
     answer: StopAnswerSchema,
     handle: async ({ request, query, lang }) => {
@@ -90,7 +92,10 @@ export const maintenanceRoutes = [
       const other = [...queryOf(request).keys()].find((name) => !Object.hasOwn(QUESTION, name));
       if (other !== undefined)
         throw new Problem('bad-request', `${other}: unknown parameter; use node, host, rack or zone`, other);
-      return stopAnswerDto(await live().maintenance.okToStop(selectionOf(query), query.askedAgoMs), lang);
+      const selection = selectionOf(query);
+      await requireReadable(selection);
+      const found = await live().maintenance.okToStop(selection, query.askedAgoMs);
+      return stopAnswerDto(confinedAnswer(found), lang);
     },
   }),
   route('get /api/clusters/{cluster}/restart-plan', {

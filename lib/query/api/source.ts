@@ -1,6 +1,6 @@
 import 'server-only';
 
-import { principal } from '#lib/http/principal.ts';
+import { isConfined } from '#lib/http/principal.ts';
 import { optional } from '#lib/http/prometheus/params.ts';
 import { QUERY_SOURCES } from '#lib/model/series/query-source.ts';
 import type { QuerySource } from '#lib/model/series/query-source.ts';
@@ -18,5 +18,5 @@ export const SOURCE = {
 /** Where the current request's query goes. */
 export const routingOf = ({ source }: Pick<Routing, 'source'>): Routing => ({
   source,
-  isConfined: principal().cluster !== null,
+  isConfined: isConfined(),
 });

@@ -4,7 +4,10 @@ import { after, test } from 'node:test';
 import { AlertsSchema } from '#lib/alerting/api/schema.ts';
 import { answer, assertRejected, eventually, read, startQuorate } from '#lib/engine/testdata/quorate.ts';
 import { serveMetrics } from '#lib/engine/testdata/servers.ts';
+import { principals } from '#lib/http/principal.ts';
+import { LOCAL } from '#lib/model/rights/principal.ts';
 
+import { readRisks } from './routes.ts';
 import { LimitsSchema, RisksSchema } from './schema.ts';
 
 const exporter = await serveMetrics(() =>
@@ -50,6 +53,16 @@ test('disks that are nearly full are risks with a warning each, and all disks ar
   const { limits, withoutDisk } = await read(LimitsSchema, `GET /api/limits?node=${exporter.address}`);
   assert.deepEqual([limits.map(({ part }) => part), withoutDisk], [['/data', '/logs', '/'], []]);
   assert.deepEqual((await read(LimitsSchema, 'GET /api/limits?node=other')).withoutDisk, ['other']);
+});
+
+test('a token for one cluster gets no risk of a host, which may serve others', async () => {
+  const countsFor = (cluster: string | null) =>
+    principals.run({ ...LOCAL, cluster }, async () => {
+      const { counts, risks: found } = await readRisks({ cluster: 'db-host', node: null, limit: 10 }, 'en');
+      return [counts.open, found.length];
+    });
+  assert.deepEqual(await countsFor(null), [2, 2]);
+  assert.deepEqual(await countsFor('db-host'), [0, 0]);
 });
 
 test('an accepted risk mutes only its own warning, until it is opened again', async () => {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { resourceName } from '#lib/consensus/findings/limits.ts';
 import { iso, textDto, textOrNull } from '#lib/http/dto.ts';
-import { actor } from '#lib/http/principal.ts';
+import { actor, principal } from '#lib/http/principal.ts';
 import { count, LANG, text, TimeSchema } from '#lib/http/query.ts';
 import { parsed } from '#lib/http/request.ts';
 import { route } from '#lib/http/route.ts';
@@ -34,7 +34,7 @@ const limitDto = ({ forecast, nodes, ...limit }: ShownLimit, lang: Lang): LimitD
 
 /** The present risks, the most urgent first. */
 export const readRisks = async ({ cluster, node, limit }: RiskQuery, lang: Lang): Promise<RisksDto> => {
-  const { at, counts, risks } = await live().risks.list({ cluster, node, limit });
+  const { at, counts, risks } = await live().risks.list({ cluster, node, limit }, principal().cluster);
   return {
     at: iso(at),
     counts,
@@ -61,6 +61,7 @@ export const readRisks = async ({ cluster, node, limit }: RiskQuery, lang: Lang)
 export const riskRoutes = [
   route('get /api/risks', {
     summary: 'Limits that are near, and settings that make the next failure worse; the most urgent first',
+    isByCluster: true,
     query: QUERY,
     isBatched: true,
     answer: RisksSchema,

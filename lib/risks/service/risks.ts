@@ -4,6 +4,7 @@ import { keepWriting } from '#lib/infrastructure/service/keep-writing.ts';
 import type { Samples } from '#lib/infrastructure/sources.ts';
 import type { Appender } from '#lib/metrics/tsdb/appender.ts';
 import { refusal } from '#lib/model/refusal.ts';
+import { isWithin } from '#lib/model/rights/cluster-scope.ts';
 import type { LimitEvidence, ReachedLimit } from '#lib/model/risks/limit.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
@@ -77,12 +78,15 @@ export const createRisks = ({ clock, samples, scheduler, projection, silences }:
   };
 
   const service = {
-    list: async ({ cluster, node, limit }: RiskQuery) => {
+    /** @param only leaves out the risks that don't belong to this cluster alone */
+    list: async ({ cluster, node, limit }: RiskQuery, only: string | null = null) => {
       const at = clock.wall();
-      const risks = (await all()).filter(
-        ({ clusters, nodes }) =>
-          (cluster === null || clusters.includes(cluster)) && (node === null || nodes.includes(node)),
-      );
+      const risks = (await all())
+        .filter((risk) => only === null || isWithin(scopeOf(risk), [only]))
+        .filter(
+          ({ clusters, nodes }) =>
+            (cluster === null || clusters.includes(cluster)) && (node === null || nodes.includes(node)),
+        );
       const open = risks.filter(({ acceptance }) => acceptance === null).length;
       return {
         at,

@@ -10,6 +10,7 @@ import { bundleOptions } from '../bin/build/server.ts';
 const LAZY = [
   'next',
   '@kubernetes/client-node',
+  '@modelcontextprotocol/server',
   '@nats-io/nats-core',
   '@platformatic/kafka',
   '@resvg/resvg-js',

@@ -31,7 +31,7 @@ export const LAYERS: readonly Layer[] = [
   ...pure('traces', 'logs', 'inspection', 'dashboards', 'replicas'),
   ...effectful('data-folder', 'titles', 'status', 'embeds', 'status-pages'),
   ...pure('sites'),
-  ...effectful('settings', 'targets', 'engine', 'view', 'pages'),
+  ...effectful('settings', 'targets', 'mcp', 'engine', 'view', 'pages'),
 ];
 
 const names = (text: string): string[] => text.trim().split(/\s+/);

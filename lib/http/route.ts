@@ -98,9 +98,17 @@ export interface Description {
 export const accessOf = ({ access, method, form }: Description): Access =>
   access ?? (method === 'get' || form === true ? 'read' : 'write');
 
+/** Responds to a request for any route, with all checks of its sender. */
+export type Dispatch = (request: Request) => Promise<Response>;
+
 /** An operation of the HTTP API: one entry is its address, documentation, validation and handler. */
 export interface Route extends Description {
-  readonly run: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response>;
+  /** @param dispatch from the router, for a route that asks other routes */
+  readonly run: (
+    request: Request,
+    params: Readonly<Record<string, string>>,
+    dispatch?: Dispatch,
+  ) => Promise<Response>;
   /** The shorter way of a `publicRoute`. @throws Problem */
   readonly readPublic?: (
     request: RequestOutline,

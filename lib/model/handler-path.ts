@@ -1,4 +1,4 @@
-const HANDLER = /^\/+(?:api|config|prometheus|-|metrics|federate|version|v1|otlp|zipkin|loki)(?:\/|$)/;
+const HANDLER = /^\/+(?:api|config|prometheus|-|metrics|federate|version|v1|otlp|zipkin|loki|mcp)(?:\/|$)/;
 
 /** The path as the router matches it. Percent-encoded characters reach the same handler. */
 export const routedPath = (url: string): string => {

@@ -60,6 +60,7 @@ const OTHERS: Readonly<Partial<Record<Access, readonly string[]>>> = {
     'delete /api/passkeys/{passkey}',
   ],
   read: [
+    'post /mcp',
     'post /api/v1/read',
     'post /api/silences/preview',
     'post /api/rules/message',
@@ -143,6 +144,7 @@ const OF_ONE_CLUSTER = [
   'get /api/clusters/{cluster}/restart-plan',
   'get /api/v1/label/{name}/values',
   'get /federate',
+  'post /mcp',
   ...['query', 'query_range', 'series', 'labels'].flatMap((name) => [
     `get /api/v1/${name}`,
     `post /api/v1/${name}`,

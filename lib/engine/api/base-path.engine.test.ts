@@ -18,8 +18,8 @@ test('no page or route can be the sub-path', () => {
     [...pages, ...routes.map((route) => route.path)].map((each) => each.split('/')[1] ?? ''),
   );
   names.delete('prometheus'); // its routes are also at the root
-  // Releases accepted these as sub-paths before they were pages.
-  for (const name of ['checks', 'embeds', 'help', 'hosts', 'risks', 'status', 'status-pages']) {
+  // Releases accepted these as sub-paths before they were pages or routes.
+  for (const name of ['checks', 'embeds', 'help', 'hosts', 'mcp', 'risks', 'status', 'status-pages']) {
     assert.equal(parseBasePath(name), `/${name}`);
     names.delete(name);
   }

@@ -50,7 +50,24 @@ const update = { state: 'resolved', text: 'x' };
 const notice = { page: 'x', title: 'x', updates: [update] };
 const credential = { id: 'x', rawId: 'x', type: 'public-key' };
 /** What each route needs besides its path, whose parameters are all `x`. */
-const NEEDED: Readonly<Record<string, { readonly query?: string; readonly body?: unknown }>> = {
+const NEEDED: Readonly<
+  Record<
+    string,
+    { readonly query?: string; readonly body?: unknown; readonly headers?: Readonly<Record<string, string>> }
+  >
+> = {
+  'post /mcp': {
+    headers: { 'mcp-protocol-version': '2026-07-28', 'mcp-method': 'tools/list' },
+    body: {
+      ...{ jsonrpc: '2.0', id: 1, method: 'tools/list' },
+      params: {
+        _meta: {
+          'io.modelcontextprotocol/protocolVersion': '2026-07-28',
+          'io.modelcontextprotocol/clientCapabilities': {},
+        },
+      },
+    },
+  },
   '/api/v1/admin/tsdb/delete_series': { query: 'match[]=up' },
   'put /api/imports/{source}': { body: { copied: null } },
   'post /api/restore': { body: { bytes: 1 } },
@@ -193,6 +210,7 @@ const send = ({ method, path, body, form, access }: Route, sent: Sent = {}): Pro
       'content-type': type,
       'if-match': '"1"',
       ...(access === 'site' || access === 'observer' ? { authorization: access } : {}),
+      ...needed.headers,
       ...sent.headers,
     },
     ...(body !== undefined || form === true || needed.body !== undefined ? { body: text } : {}),

@@ -66,7 +66,7 @@ const runFor = async (operation: Route, params: Params, request: Request): Promi
   }
   if (request.method === 'HEAD' && operation.answer === 'text/event-stream')
     return new Response(null, { headers: EVENT_STREAM });
-  const run = (): Promise<Response> => operation.run(request, params);
+  const run = (): Promise<Response> => operation.run(request, params, handle);
   if (sender.kind === 'anonymous' && accessOf(operation) === 'read')
     return respond(() => {
       countAnonymous('computed');

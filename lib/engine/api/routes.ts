@@ -31,6 +31,7 @@ import { lokiRoutes } from '#lib/logs/api/loki/routes.ts';
 import { tailRoute } from '#lib/logs/api/loki/tail.ts';
 import { logRoutes } from '#lib/logs/api/routes.ts';
 import { maintenanceRoutes } from '#lib/maintenance/api/routes.ts';
+import { mcpRoute } from '#lib/mcp/api/routes.ts';
 import { importRoutes } from '#lib/metrics/api/import-routes.ts';
 import { otlpRoutes } from '#lib/metrics/api/otlp.ts';
 import { metricRoutes } from '#lib/metrics/api/routes.ts';
@@ -130,6 +131,7 @@ export const routes: readonly Route[] = [
   ...oidcRoutes,
   ...backupRoutes,
   ...importRoutes,
+  mcpRoute,
   route('get /api/v1/openapi.yaml', {
     summary: 'This document, at the place where Prometheus has its own',
     answer: 'application/yaml',

@@ -56,7 +56,7 @@ export const startTwoClusters = async () => {
     breakBoth: async (send: Send): Promise<void> => {
       await eventually('both are healthy', async () => {
         const { clusters } = await succeed(send, ClustersSchema, 'GET /api/clusters');
-        return clusters.filter(({ verdict }) => verdict.level === 'healthy').length === 2;
+        return CLUSTERS.every((id) => clusters.find((each) => each.id === id)?.verdict.level === 'healthy');
       });
       await Promise.all([orders.kill('orders-2'), billing.kill(`${MARKER}-3`)]);
       await succeed(send, z.null(), 'POST /api/v2/alerts', {
@@ -75,7 +75,7 @@ export const startTwoClusters = async () => {
 };
 
 const ClustersSchema = z.object({
-  clusters: z.array(z.object({ verdict: z.object({ level: z.string() }) })),
+  clusters: z.array(z.object({ id: z.string(), verdict: z.object({ level: z.string() }) })),
 });
 const IdSchema = z.object({ id: z.string() });
 

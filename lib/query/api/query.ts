@@ -22,7 +22,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { labelsJson } from '../promql/json.ts';
 import { parsePromql, prettyExpr, PromqlError, selectorsIn } from '../promql/promql.ts';
 import type { QueryRequest, Shown } from '../service/queries.ts';
-import { MatrixSeriesSchema } from './schema.ts';
+import { QueryResultSchema } from './schema.ts';
 import { live } from './services.ts';
 import { syntaxTree } from './syntax-tree.ts';
 import { visibleQuery } from './visible.ts';
@@ -34,35 +34,7 @@ const MAX_CHARACTERS = 100_000;
 /** Prometheus's `--query.timeout`. Requests can only shorten it. */
 const TIMEOUT_MS = 120_000;
 
-const point = z.tuple([z.number(), z.string()]);
-const histogram = MatrixSeriesSchema.shape.histograms.unwrap().element;
 const labels = z.record(z.string(), z.string());
-const stats = z
-  .object({
-    timings: z.record(z.string(), z.number()),
-    samples: z.object({
-      totalQueryableSamplesPerStep: z.array(z.tuple([z.number(), z.number()])).optional(),
-      totalQueryableSamples: z.number(),
-      samplesReadPerStep: z.array(z.tuple([z.number(), z.number()])).optional(),
-      samplesRead: z.number(),
-      seriesTouched: z.number(),
-      peakSamples: z.number(),
-    }),
-  })
-  .optional();
-const ResultSchema = z.union([
-  z.object({
-    stats,
-    resultType: z.literal('vector'),
-    result: z.array(z.object({ metric: labels, value: point.optional(), histogram: histogram.optional() })),
-  }),
-  z.object({
-    stats,
-    resultType: z.literal('matrix'),
-    result: z.array(MatrixSeriesSchema),
-  }),
-  z.object({ stats, resultType: z.enum(['scalar', 'string']), result: point }),
-]);
 
 const EXPRESSION = { query: required('a PromQL expression', (value) => value) };
 const EVALUATION = {
@@ -170,7 +142,7 @@ const evaluation = <Query extends Parameters>(
     summary,
     isByCluster: true,
     query,
-    data: ResultSchema,
+    data: QueryResultSchema,
     handle: (context) => evaluate(context.query, context.request.signal),
   }),
   answer: (parameters: URLSearchParams, signal: AbortSignal): Promise<Answer> =>

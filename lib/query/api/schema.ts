@@ -20,3 +20,35 @@ export const MatrixSeriesSchema = z.object({
     .optional(),
 });
 export type MatrixSeriesDto = z.infer<typeof MatrixSeriesSchema>;
+
+const point = z.tuple([z.number(), z.string()]);
+const histogram = MatrixSeriesSchema.shape.histograms.unwrap().element;
+const labels = z.record(z.string(), z.string());
+const stats = z
+  .object({
+    timings: z.record(z.string(), z.number()),
+    samples: z.object({
+      totalQueryableSamplesPerStep: z.array(z.tuple([z.number(), z.number()])).optional(),
+      totalQueryableSamples: z.number(),
+      samplesReadPerStep: z.array(z.tuple([z.number(), z.number()])).optional(),
+      samplesRead: z.number(),
+      seriesTouched: z.number(),
+      peakSamples: z.number(),
+    }),
+  })
+  .optional();
+/** The `data` of an instant or range query. */
+export const QueryResultSchema = z.union([
+  z.object({
+    stats,
+    resultType: z.literal('vector'),
+    result: z.array(z.object({ metric: labels, value: point.optional(), histogram: histogram.optional() })),
+  }),
+  z.object({
+    stats,
+    resultType: z.literal('matrix'),
+    result: z.array(MatrixSeriesSchema),
+  }),
+  z.object({ stats, resultType: z.enum(['scalar', 'string']), result: point }),
+]);
+export type QueryResultDto = z.infer<typeof QueryResultSchema>;

@@ -94,7 +94,7 @@ export const secured: Secured = ({ ca, cert, key, passwordFile }) => {
         'default_user = admin',
         'default_pass = admin',
         'listeners.tcp = none',
-        'log.console.use_colors = false',
+        'log.console.use_colors = off',
         `connection_max = ${MAX_CONNECTIONS}`,
         `listeners.ssl.1 = ${address}:5671`,
         `distribution.listener.interface = ${address}`,

@@ -300,6 +300,19 @@ series:
   quorate_cockroachdb_available_bytes: Free space of the node’s stores.
   quorate_cockroachdb_capacity_bytes: Their capacity.
   quorate_cockroachdb_certificate_expiry_timestamp_seconds: When the node’s certificate expires.
+  quorate_database_sessions_active: Sessions of clients that run a statement, also if it waits.
+  quorate_database_sessions_idle_in_transaction: Those that run none, but have a transaction open. PostgreSQL and MongoDB.
+  quorate_database_sessions_idle: The other sessions of clients.
+  quorate_database_sessions_waiting_for_lock: Active sessions that wait for a lock.
+  quorate_database_sessions_waiting_for_disk: Those that wait for a file or for the WAL. PostgreSQL.
+  quorate_database_sessions_waiting_for_replicas: Those that wait for a synchronous standby. PostgreSQL.
+  quorate_database_sessions_waiting_for_commit: Those that are committing. MySQL and MariaDB.
+  quorate_database_oldest_transaction_seconds: The age of the oldest transaction of a client. In MySQL and MariaDB, only while a session may be waiting.
+  quorate_database_oldest_statement_seconds: For how long the oldest statement of a client has run. MySQL and MariaDB.
+  quorate_database_commits_total: Commits, as the [database’s page](../systems/README.md) defines them.
+  quorate_database_rollbacks_total: Rollbacks, counted in the same way.
+  quorate_database_reads_total: Queries since the start. MongoDB.
+  quorate_database_writes_total: Inserts, updates and deletes since the start. MongoDB.
   quorate_elasticsearch_health_status: The cluster’s health; 0 is green, 1 yellow, 2 red.
   quorate_etcd_db_size_bytes: The size of the database.
   quorate_etcd_db_quota_bytes: Its limit.

@@ -49,18 +49,19 @@ export const Lines = ({ chart: { queries, unit } }: { chart: Pick<KeyChartDto, '
   const failure = error ?? data.find((answered) => 'error' in answered)?.error;
   if (grid === null || isLoading || failure !== undefined)
     return <LoadingChart error={failure} className="h-44" />;
+  const nameOfSeries = (labels: Readonly<Record<string, string>>): string =>
+    labels.state === undefined
+      ? visible(
+          nameOf(
+            labels.instance === undefined ? 'node' : 'subject',
+            nodes.get(labels.node ?? '')?.name ?? Object.values(labels).join(),
+          ),
+        )
+      : t('profile.state', { state: labels.state });
   const named = data.flatMap((answered, i) => {
     const kind = queries[i]?.kind ?? 'each';
     return ('answer' in answered ? answered.answer.series : []).map(({ labels }) => ({
-      name:
-        kind === 'each'
-          ? visible(
-              nameOf(
-                labels.instance === undefined ? 'node' : 'subject',
-                nodes.get(labels.node ?? '')?.name ?? Object.values(labels).join(),
-              ),
-            )
-          : t(`profile.${kind}`),
+      name: kind === 'each' ? nameOfSeries(labels) : t(`profile.${kind}`),
       ...(kind.endsWith('limit') ? { isLimit: true, isDashed: true, colour: 'var(--threshold)' } : {}),
     }));
   });

@@ -1,5 +1,5 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
-import { CLIENT_ENDPOINT, CLIENT_REPORT_MS } from '#lib/model/targets/client-check.ts';
+import { CLIENT_ENDPOINT, CLIENT_REPORT_MS, CLIENT_TRAFFIC } from '#lib/model/targets/client-check.ts';
 
 import { createLeaderChanges } from './history/leader-changes.ts';
 import type { LeaderChanges } from './history/leader-changes.ts';
@@ -66,6 +66,8 @@ export const createMemory = (
   elections: createUncleanElections(cluster, adapter?.groups ?? 'partition'),
   // A busy server may miss several reports of the read check.
   metrics: createMemberMetrics((endpoint) =>
-    endpoint === CLIENT_ENDPOINT ? 4 * CLIENT_REPORT_MS : currentMs(adapter?.endpoints[endpoint]),
+    endpoint === CLIENT_ENDPOINT || endpoint === CLIENT_TRAFFIC
+      ? 4 * CLIENT_REPORT_MS
+      : currentMs(adapter?.endpoints[endpoint]),
   ),
 });

@@ -3,9 +3,10 @@ import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
-import type { MemberSeen } from '#lib/model/clusters/reading.ts';
+import type { MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
 import type { SelfReport } from '#lib/model/clusters/self-report.ts';
 import type { Clues } from '#lib/model/evidence/clue.ts';
+import { CLIENT_TRAFFIC } from '#lib/model/targets/client-check.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Dependencies, Facts, PlainMember } from './findings/facts.ts';
@@ -304,11 +305,14 @@ export const createGroup = (
         const result = resultOf(answer);
         if (spec.target.write === null) logins.takeCheck(spec, result);
         if (result !== null) gaps.takeCheck(spec, result, answer.monoAt);
-        if (result?.reported !== undefined) {
+        const takeSeries = (endpoint: string, fields: Reading['fields']): void => {
           const when = { sentAt: answer.monoAt, observedAt: answer.monoAt };
-          const read = { error: null, isDenied: false, fields: { ...result.reported } };
-          metrics.take({ node: spec.node, endpoint: spec.endpoint, ...when, ...read });
-        }
+          metrics.take({ node: spec.node, endpoint, ...when, error: null, isDenied: false, fields });
+        };
+        if (result?.reported !== undefined) takeSeries(spec.endpoint, { ...result.reported });
+        // A check that has none ends them, as when a primary has stepped down.
+        if (spec.target.write === null && adapter.clients?.hasOwnLogin === true)
+          takeSeries(CLIENT_TRAFFIC, result?.traffic?.series ?? {});
         const fields = { waiting: result?.traffic?.waiting ?? null, ...result?.traffic?.counters };
         view.readTraffic({ node: spec.node, endpoint: spec.endpoint, observedAt: answer.monoAt, fields });
         if (Number(fields.waiting?.length) > 0) repeated = spec.key;

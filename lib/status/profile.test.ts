@@ -40,7 +40,8 @@ test('every chart of a node ends when its series do', () => {
       const { value } = evalInstant(parsePromql(expr), stored, at);
       return value.type === 'vector' && value.samples.length;
     });
-    assert.deepEqual(counts, [1, 0], expr);
+    const lines = expr.match(/"state"/g)?.length ?? 1;
+    assert.deepEqual(counts, [lines, 0], expr);
   }
 });
 

@@ -135,7 +135,7 @@ export const nodeProfile = (node: NamedNode, clusters: readonly Cluster[], view:
       })),
       ...withData.flatMap(({ id, system }) =>
         draw(
-          systemOf(system)?.charts?.filter(({ by }) => by === undefined) ?? [],
+          systemOf(system)?.charts?.filter(({ by }) => by === undefined || by === 'state') ?? [],
           `${is('cluster', id)}, ${own}`,
         ),
       ),

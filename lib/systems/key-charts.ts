@@ -17,8 +17,8 @@ export interface KeyChart {
   readonly query: (scope: ChartScope) => string;
   /** The metric with the value that must not be reached; 0 means that there is no limit. */
   readonly limit?: string;
-  /** For series that aren't those of members. Only the page of the cluster shows them. */
-  readonly by?: 'cluster' | 'group';
+  /** For series that aren't those of members. Only the page of the cluster shows them, except those by `state`. */
+  readonly by?: 'cluster' | 'group' | 'state';
 }
 
 type Options = Omit<KeyChart, 'title' | 'query'>;

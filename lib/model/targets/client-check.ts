@@ -21,6 +21,9 @@ export const READ_INTERVAL = { minMs: CLIENT_CHECK.calmMs, maxMs: 86_400_000 } a
 /** How often that check also asks for limits, where no other request reaches the server. */
 export const CLIENT_REPORT_MS: Ms = 30_000;
 
+/** Keeps the series of its `traffic` apart from those of its report, which comes less often. */
+export const CLIENT_TRAFFIC = 'client-traffic';
+
 /** The fields of these names. */
 export interface ClientReport {
   readonly limits: readonly LimitSeen[];
@@ -71,6 +74,8 @@ export const ClientResultSchema = z.object({
     .object({
       waiting: WaitsSchema,
       counters: z.object({ begun: z.number(), done: z.number(), rolledBack: z.number() }).optional(),
+      /** By their names. */
+      series: z.record(z.string(), z.number()).optional(),
     })
     .optional(),
 });

@@ -7,7 +7,7 @@ import type { LimitSeen } from '#lib/model/risks/limit.ts';
 import { hostOf } from '#lib/model/targets/host-port.ts';
 
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
-import { SLOTS } from '../postgresql/charts.ts';
+import { ACTIVITY_CHARTS, SLOTS } from '../postgresql/charts.ts';
 import { managedInspections } from '../postgresql/inspections.ts';
 import { standbyRules, statesBeside } from '../postgresql/standby.ts';
 import type { StandbyField } from '../postgresql/standby.ts';
@@ -168,7 +168,7 @@ export const cloudnativepg: System = {
   tried: 'CloudNativePG 1.31',
   kubernetes: KUBERNETES,
   settings: ['postgresql'],
-  charts: [LOG_BYTES, LAG_BYTES, SLOTS],
+  charts: [LOG_BYTES, LAG_BYTES, SLOTS, ...ACTIVITY_CHARTS],
   protocol: 'primary-backup',
   endpoints: {
     // Each response takes eight queries.

@@ -13,6 +13,7 @@ import { isPeers } from '#lib/model/clusters/reading.ts';
 import { assertStoppable } from '#lib/maintenance/testdata/stops.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { ACTIVITY_CHARTS } from '../mysql/activity.ts';
 import { assertCharts } from '../testdata/charts.ts';
 import { galera } from './galera.ts';
 import { createStatusReader } from './status.ts';
@@ -199,7 +200,10 @@ void describe('Galera', () => {
   void test('healthy: all servers are in the primary component, and one failure is tolerated', () => {
     const moments = play('healthy');
     assertStoppable(moments);
-    assertCharts(moments);
+    assertCharts(
+      moments,
+      ACTIVITY_CHARTS.map(({ title }) => title),
+    );
     assert.deepEqual(levelsIn(moments, START_MS), ['healthy']);
     const { quorum, protocol } = moments.at(-1)?.cluster.status ?? assert.fail();
     assert.deepEqual(

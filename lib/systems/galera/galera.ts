@@ -1,6 +1,7 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 
 import { COMMITS, UNHEARD } from '../key-charts.ts';
+import { ACTIVITY_CHARTS } from '../mysql/activity.ts';
 import { channelRules } from '../mysql/channels.ts';
 import { usageRules } from '../mysql/usage.ts';
 import { mysqlEndpoint } from '../mysql/endpoint.ts';
@@ -57,7 +58,7 @@ export const galera: System = {
       { product: 'MySQL', statement: loginWith('REPLICATION CLIENT, PROCESS ON *.*') },
     ],
   },
-  charts: [COMMITS, UNHEARD],
+  charts: [...ACTIVITY_CHARTS, COMMITS, UNHEARD],
   rules,
   protocol: 'virtual-synchrony',
   endpoints: {

@@ -5,6 +5,7 @@ import { MARGIN } from '../key-charts.ts';
 import type { System } from '../system.ts';
 import { inspections } from './inspections.ts';
 
+import { activity, ACTIVITY_CHARTS } from './activity.ts';
 import { KUBERNETES } from './kubernetes.ts';
 import { lag, usage } from './limits.ts';
 import { rules } from './rules.ts';
@@ -151,6 +152,7 @@ export const mongodb: System = {
         `max by (cluster) (${LAST_WRITE}) - on (cluster) group_right () ${LAST_WRITE}${members}`,
     },
     MARGIN,
+    ...ACTIVITY_CHARTS,
   ],
   rules,
   protocol: 'raft',
@@ -188,7 +190,7 @@ export const mongodb: System = {
     hosts,
     status: { ...status, ...lag },
     lock: { states: { table: LOCK_STATES } },
-    usage,
+    usage: { ...usage, ...activity },
   },
   termKind: 'term',
   leadership: 'remembered',

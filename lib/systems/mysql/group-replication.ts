@@ -4,6 +4,7 @@ import { COMMITS, LAG } from '../key-charts.ts';
 import type { System } from '../system.ts';
 import { trafficRules, waitsIn } from '../waiting.ts';
 
+import { ACTIVITY_CHARTS } from './activity.ts';
 import { channelRules } from './channels.ts';
 import { mysqlEndpoint } from './endpoint.ts';
 import { groupInspections } from './inspections.ts';
@@ -74,7 +75,7 @@ export const mysqlGroupReplication: System = {
       },
     ],
   },
-  charts: [COMMITS, LAG],
+  charts: [...ACTIVITY_CHARTS, COMMITS, LAG],
   rules,
   protocol: 'paxos',
   endpoints: {

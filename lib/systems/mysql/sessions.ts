@@ -27,6 +27,7 @@ const ROW_LOCKS_QUERIES = {
 export const rowLocksQuery = (version: string): string =>
   ROW_LOCKS_QUERIES[/^5\.|MariaDB/.test(version) ? 'information' : 'performance'];
 
+const OF_SERVER = /^(?:Daemon|Binlog Dump|Slave_IO)/;
 const WAITS_FOR_TABLE = /^Waiting for (?:.*lock|table flush)$/;
 const COMMITS = /^(?:waiting for handler commit|query end|commit|writing to binlog|waiting for disk space)/i;
 /** A wait for a row has no state of its own. */
@@ -52,11 +53,15 @@ const verbOf = ({ info = '' }: NamedRow): string =>
   /[a-z]+/i.exec(info.replace(/^\s*\/\*.*?\*\//s, ''))?.[0] ?? '';
 const isApplier = ({ user }: NamedRow): boolean => user === 'system user';
 /** The end of a migration may take long by itself. */
-const isCommitting = (row: NamedRow): boolean =>
+export const isCommitting = (row: NamedRow): boolean =>
   !isApplier(row) &&
   !changesSchema({ verb: verbOf(row) }) &&
   (COMMITS.test(row.state ?? '') || /^COMMIT$/i.test(verbOf(row)));
 
+/** Those of replication and of the server itself are as old as their connection. */
+export const isClient = (row: NamedRow): boolean => !isApplier(row) && !OF_SERVER.test(row.command ?? '');
+export const ownUserIn = (listed: readonly NamedRow[]): string | undefined =>
+  listed.find(({ info }) => info === SESSIONS_QUERY)?.user;
 export const waitsForTable = ({ state = '' }: NamedRow): boolean => WAITS_FOR_TABLE.test(state);
 export const waitsForRow = ({ trxState }: NamedRow): boolean => trxState === 'LOCK WAIT';
 
@@ -82,12 +87,12 @@ export const mayWait = (row: NamedRow): boolean =>
 /** The listed sessions that may wait or hold a lock, each with its transaction. */
 export const sessionsIn = (listed: readonly NamedRow[], transactions: readonly NamedRow[]): NamedRow[] => {
   const byId = new Map(transactions.map((row) => [row.id, row]));
-  const own = listed.find(({ info }) => info === SESSIONS_QUERY)?.user;
+  const own = ownUserIn(listed);
   return listed
     .map((row): NamedRow => ({ ...row, ...byId.get(row.id) }))
     .filter(
       ({ user, command = '', time, began }) =>
-        !/^(?:Daemon|Binlog Dump|Slave_IO)/.test(command) &&
+        !OF_SERVER.test(command) &&
         (began !== undefined || (Number(time) > 0 && !(user === own && command === 'Sleep'))),
     );
 };

@@ -1,5 +1,8 @@
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 
+import { activityRules } from '../activity.ts';
+import type { Activity } from '../activity.ts';
+
 const REFUSED = 'Connection_errors_max_connections';
 const USED = [REFUSED, 'Threads_connected', 'Prepared_stmt_count'];
 /** The first group that a server counts stands for its writes. MariaDB lacks the first, and counts attempts in the last. */
@@ -8,10 +11,11 @@ const WRITTEN = [
   ['Binlog_commits'],
   ['Handler_write', 'Handler_update', 'Handler_delete'],
 ];
+const COMMITTED = 'Handler_commit';
 const ROLLED_BACK = 'Handler_rollback';
 /** Those that clients ask for. The rest follow an error. */
 const ASKED_FOR = 'Com_rollback';
-const COUNTERS = [...WRITTEN.flat(), ROLLED_BACK, ASKED_FOR];
+const COUNTERS = [...WRITTEN.flat(), COMMITTED, ROLLED_BACK, ASKED_FOR];
 
 /** Neither needs any privileges. */
 export const COUNTERS_QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN ('${[...USED, ...COUNTERS].join("', '")}')`;
@@ -34,8 +38,15 @@ export const countersOf = (variables: Variables): object => {
     : {};
 };
 
-/** What MySQL and MariaDB may run out of. */
+/** As the storage engines count them, because no other counter has the statements that commit by themselves. */
+export const endsOf = (variables: Variables): Activity =>
+  variables.has(COMMITTED)
+    ? { commits: Number(variables.get(COMMITTED)), rollbacks: Number(variables.get(ROLLED_BACK) ?? 0) }
+    : {};
+
+/** What the clients of MySQL and MariaDB do, and what they may run out of. */
 export const usageRules: Rules<'serverVersion'> = {
+  ...activityRules,
   serverVersion: { json: 'usage.version' },
   refusedClients: { json: 'refusedClients' },
   // The rest names the distribution, and whether a log is on.

@@ -11,6 +11,7 @@ import type { ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { FieldValue } from '#lib/model/clusters/reading.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { ACTIVITY_CHARTS } from '../postgresql/charts.ts';
 import { assertCharts } from '../testdata/charts.ts';
 import { simulate } from '../testdata/simulate.ts';
 import { patroni } from './patroni.ts';
@@ -210,5 +211,6 @@ void test('the charts of Patroni have values for a recorded primary', () => {
       endMs: 5000,
       respond: () => ({ body: JSON.stringify(body) }),
     }),
+    ACTIVITY_CHARTS.map(({ title }) => title), // they need a login
   );
 });

@@ -2,6 +2,7 @@ import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings } from '#lib/consensus/readings/statement.ts';
 
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
+import { ACTIVITY_CHARTS } from '../postgresql/charts.ts';
 import type { System } from '../system.ts';
 import { inspections } from './inspections.ts';
 
@@ -218,7 +219,7 @@ export const patroni: System = {
   kubernetes: KUBERNETES,
   settings: ['postgresql'],
   form: { servesMetrics: true, needsStore: true },
-  charts: [LOG_BYTES, LAG_BYTES],
+  charts: [LOG_BYTES, LAG_BYTES, ...ACTIVITY_CHARTS],
   rules,
   protocol: 'lease',
   endpoints: {

@@ -2,12 +2,13 @@ import { numberAt } from '#lib/consensus/readings/json.ts';
 import type { Rules } from '#lib/consensus/readings/rules.ts';
 import { isStrings, text } from '#lib/consensus/readings/statement.ts';
 
+import { activityRules } from '../activity.ts';
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import { neighborRules } from '../neighbors.ts';
 import type { System } from '../system.ts';
 import { trafficRules } from '../waiting.ts';
 
-import { SLOTS, UNARCHIVED } from './charts.ts';
+import { ACTIVITY_CHARTS, SLOTS, UNARCHIVED } from './charts.ts';
 import { inspections } from './inspections.ts';
 import { standbyRules, statesBeside, writesBeside } from './standby.ts';
 import type { StandbyField } from './standby.ts';
@@ -86,6 +87,7 @@ const status: Rules<
   allToReadOnly: {
     derive: ({ toReadOnly }, before) => Number(before.allToReadOnly ?? 0) + Number(toReadOnly),
   },
+  ...activityRules,
   ...trafficRules,
   // Before PostgreSQL 15, the WAL must do.
   done: [{ json: 'done' }, { json: 'position' }],
@@ -107,7 +109,7 @@ export const postgresql: System = {
     needsUser: true,
     logins: [{ statement: "CREATE ROLE quorate LOGIN PASSWORD 'PASSWORD' IN ROLE pg_monitor;" }],
   },
-  charts: [LOG_BYTES, LAG_BYTES, SLOTS, UNARCHIVED],
+  charts: [...ACTIVITY_CHARTS, LOG_BYTES, LAG_BYTES, SLOTS, UNARCHIVED],
   protocol: 'primary-backup',
   // One endpoint is one connection. The client checks take turns on a second one.
   endpoints: {

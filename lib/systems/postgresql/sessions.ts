@@ -4,6 +4,8 @@ import type { WaitSeen } from '#lib/model/clusters/wait.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { seriesOf } from '../activity.ts';
+import type { Activity } from '../activity.ts';
 import { lockQueues } from '../lock-queues.ts';
 import type { Endings, LockSession } from '../lock-queues.ts';
 
@@ -23,9 +25,12 @@ const VERB = `substring(regexp_replace(query, '/[*]([^*]|[*]+[^*/])*[*]+/|--[^' 
  * the last, leaving wouldn't help. Reading `pg_locks` holds up other sessions, so that comes last.
  */
 export const SESSIONS = `(
-  WITH activity AS MATERIALIZED (
-    SELECT pid, application_name, backend_type, wait_event_type, wait_event, xact_start, query_start, state_change, query
-    FROM pg_stat_get_activity(NULL) WHERE pid <> pg_backend_pid() AND (state = 'active' OR backend_type = 'startup')
+  WITH others AS MATERIALIZED (
+    SELECT pid, application_name, backend_type, state, wait_event_type, wait_event, xact_start, query_start, state_change,
+      CASE WHEN state = 'active' THEN query END AS query
+    FROM pg_stat_get_activity(NULL) WHERE pid <> pg_backend_pid()
+  ), activity AS MATERIALIZED (
+    SELECT * FROM others WHERE state = 'active' OR backend_type = 'startup'
   ), waiters AS MATERIALIZED (
     SELECT pid, CASE WHEN row_number() OVER (ORDER BY query_start NULLS FIRST) <= ${MAX_ASKED} THEN pg_blocking_pids(pid) END AS blockers
     FROM activity WHERE wait_event_type = 'Lock' AND wait_event <> 'advisory'
@@ -37,6 +42,17 @@ export const SESSIONS = `(
   )
   SELECT json_build_object(
     'count', (SELECT count(*) FROM pg_stat_get_backend_idset()),
+    'activity', (
+      SELECT json_build_object(
+        'active', count(*) FILTER (WHERE state = 'active'),
+        'inTransaction', count(*) FILTER (WHERE state LIKE 'idle in%'),
+        'idle', count(*) FILTER (WHERE state = 'idle'),
+        'lock', count(*) FILTER (WHERE wait_event_type = 'Lock'),
+        'disk', count(*) FILTER (WHERE wait_event_type = 'IO' OR wait_event IN ('WALWrite', 'WALWriteLock')),
+        'replicas', count(*) FILTER (WHERE wait_event = 'SyncRep'),
+        'transaction', greatest(0, ${msSince('min(xact_start)')} / 1000.0)::float
+      ) FROM others WHERE backend_type = 'client backend' AND application_name <> 'quorate'
+    ),
     'replay', (SELECT wait_event FROM activity WHERE backend_type = 'startup'),
     'commit', (
       SELECT json_build_object('event', wait_event, 'id', concat(pid, ' ', xact_start), 'count', count(*) OVER (), 'ageMs', ${msSince('state_change')})
@@ -75,6 +91,7 @@ export const COUNTERS = `CASE WHEN current_setting('server_version_num')::int >=
   SELECT json_build_object(
     'begun', txid_snapshot_xmax(txid_current_snapshot()),
     'done', sum(pg_stat_get_db_tuples_inserted(oid) + pg_stat_get_db_tuples_updated(oid) + pg_stat_get_db_tuples_deleted(oid)),
+    'committed', sum(pg_stat_get_db_xact_commit(oid)),
     'rolledBack', sum(pg_stat_get_db_xact_rollback(oid)),
     'toReadOnly', CASE WHEN EXISTS (${READ_ONLY_DATABASES}) THEN (
       SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE datid IN (${READ_ONLY_DATABASES})
@@ -99,6 +116,7 @@ const Locking = z.object({
 
 export const Sessions = z.object({
   count: z.number().optional(),
+  activity: z.record(z.string(), z.number()).optional(),
   /** What the process that replays the log waits for. */
   replay: z.string().nullish(),
   commit: z
@@ -169,9 +187,20 @@ export const TRAFFIC = `CASE WHEN NOT pg_is_in_recovery() AND pg_has_role('pg_re
 export const Counters = z.object({
   begun: z.number(),
   done: z.number(),
+  committed: z.number().optional(),
   rolledBack: z.number(),
   toReadOnly: z.number().nullable(),
 });
+
+/** What the clients of a server do. */
+export const activityOf = (
+  sessions: z.infer<typeof Sessions> | null | undefined,
+  counters: z.infer<typeof Counters> | null | undefined,
+): Activity => ({
+  ...sessions?.activity,
+  ...(counters?.committed !== undefined && { commits: counters.committed, rollbacks: counters.rolledBack }),
+});
+
 const Traffic = z.object({ position: z.number(), sessions: Sessions, counters: Counters.nullable() });
 
 /** Converts the value of `TRAFFIC`; undefined if it has none. */
@@ -181,5 +210,6 @@ export const trafficOf = (value: unknown): ClientResult['traffic'] => {
   return {
     waiting: waitsOf(sessions, position ?? null),
     ...(counters && { counters }),
+    series: seriesOf(activityOf(sessions, counters)),
   };
 };

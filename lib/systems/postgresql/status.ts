@@ -4,7 +4,7 @@ import type { WaitSeen } from '#lib/model/clusters/wait.ts';
 
 import type { Neighbors } from '../neighbors.ts';
 
-import { COUNTERS, Counters, SESSIONS, Sessions, TRAFFIC, waitsOf } from './sessions.ts';
+import { activityOf, COUNTERS, Counters, SESSIONS, Sessions, TRAFFIC, waitsOf } from './sessions.ts';
 
 /** The settings last only for the message, which is one transaction. That also suits PgBouncer. */
 export const message = (timeoutMs: number, value: string): string =>
@@ -302,6 +302,7 @@ export const statusOf = (
     ...(primary && primaryOf(primary, row, read, refused)),
     ...(standby && standbyOf(standby, row, read, refused)),
     waiting: [...waitsOf(sessions ?? {}, primary?.wal?.position ?? null), ...(pools ?? [])],
+    activity: activityOf(sessions, primary?.counters),
     isPoolHidden: pools === null,
     neighbors: neighborsOf(row),
   };

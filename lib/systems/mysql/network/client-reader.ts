@@ -1,6 +1,8 @@
 import type { WaitSeen } from '#lib/model/clusters/wait.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
+import type { Activity } from '#lib/systems/activity.ts';
 
+import { activityOf } from '../activity.ts';
 import type { NamedRow } from '../channels.ts';
 import {
   endingsAmong,
@@ -18,7 +20,7 @@ import {
   waitsForTable,
   waitsOf,
 } from '../sessions.ts';
-import { countersOf, COUNTERS_QUERY, LIMITS_QUERY, usageOf } from '../usage.ts';
+import { countersOf, COUNTERS_QUERY, endsOf, LIMITS_QUERY, usageOf } from '../usage.ts';
 import type { MysqlConnection } from './connection.ts';
 import { unlessRefused } from './gated.ts';
 import { atMostEvery, optionalVariables } from './readings.ts';
@@ -32,6 +34,7 @@ interface Clients {
   /** Null: it doesn't show its sessions. */
   readonly waiting: readonly WaitSeen[] | null;
   readonly replicas: readonly string[];
+  readonly activity: Activity;
 }
 
 /** Reads what the clients of a server use and wait for: every few seconds, and each time while any of them waits. */
@@ -40,8 +43,12 @@ export const createClientReader = (connection: MysqlConnection, clock: Clock): (
   const rowsOf = (query: string): Promise<readonly NamedRow[]> =>
     unlessRefused(connection.namedRows(query), []);
   const maySee = atMostEvery(LIMITS_MS, clock, async () => seesSessions(await rowsOf(GRANTS_QUERY)));
-  const lookCloser = async (listed: readonly NamedRow[], version: string): Promise<WaitSeen[]> => {
-    const sessions = sessionsIn(listed, await rowsOf(TRANSACTIONS_QUERY));
+  const lookCloser = async (
+    listed: readonly NamedRow[],
+    transactions: readonly NamedRow[],
+    version: string,
+  ): Promise<WaitSeen[]> => {
+    const sessions = sessionsIn(listed, transactions);
     const ofRows = rowLocksQuery(version);
     return waitsOf(
       {
@@ -64,9 +71,16 @@ export const createClientReader = (connection: MysqlConnection, clock: Clock): (
     ]);
     const sees = await maySee();
     const listed = sees ? listedIn(await rowsOf(SESSIONS_QUERY)) : [];
-    const waiting = listed.some(mayWait) ? await lookCloser(listed, variables.get('version') ?? '') : [];
+    const transactions = listed.some(mayWait) ? await rowsOf(TRANSACTIONS_QUERY) : null;
+    const waiting =
+      transactions === null ? [] : await lookCloser(listed, transactions, variables.get('version') ?? '');
     if (waiting.length > 0) waitedAt = now;
-    last = { ...usageOf(variables), waiting: sees ? waiting : null, replicas: replicasIn(listed) };
+    last = {
+      ...usageOf(variables),
+      waiting: sees ? waiting : null,
+      replicas: replicasIn(listed),
+      activity: { ...(sees && activityOf(listed, transactions)), ...endsOf(variables) },
+    };
     // A counter that was repeated would show a pause.
     return { ...last, ...countersOf(variables) };
   };

@@ -5,6 +5,7 @@ import { neighborRules } from '#lib/systems/neighbors.ts';
 import type { System } from '#lib/systems/system.ts';
 import { trafficRules, waitsIn } from '#lib/systems/waiting.ts';
 
+import { ACTIVITY_CHARTS } from '../activity.ts';
 import { channelRules } from '../channels.ts';
 import { mysqlEndpoint } from '../endpoint.ts';
 import { replicationInspections } from '../inspections.ts';
@@ -91,7 +92,12 @@ export const mysql: System = {
       { product: 'MariaDB', statement: loginWith('SLAVE MONITOR, PROCESS ON *.*') },
     ],
   },
-  charts: [COMMITS, LAG, gauge('chart.lag', 'quorate_mysql_replica_lag_seconds', { unit: 'seconds' })],
+  charts: [
+    ...ACTIVITY_CHARTS,
+    COMMITS,
+    LAG,
+    gauge('chart.lag', 'quorate_mysql_replica_lag_seconds', { unit: 'seconds' }),
+  ],
   protocol: 'primary-backup',
   endpoints: {
     status: mysqlEndpoint('replication'),

@@ -14,7 +14,7 @@ const NAME = /^[\w.-]{1,120}$/;
 
 /** What makes a member itself: its names, addresses and files. */
 const OWN =
-  /(?:^|[_.-])(?:host(?:name)?|addr(?:ess(?:es)?)?|ip|port|bind|listen(?:ers)?|advertised?|name|id|uuid|dir(?:s|ectory|ectories)?|path|file(?:name)?|socket|index|basename)(?:$|[_.-])|[a-z](?:Host|Addr|Address|Ip|Port|Name|I[dD]|Dir|Path|File)/;
+  /(?:^|[_.-])(?:host(?:name)?|addr(?:ess(?:es)?)?|ip|port|bind|listen(?:ers)?|advertised?|name|id|u?uid|dir(?:s|ectory|ectories)?|path|file(?:name)?|socket|index|basename)(?:$|[_.-])|[a-z](?:Host|Addr|Address|Ip|Port|Name|I[dD]|Dir|Path|File)/;
 /** Primaries and replicas differ in these by design. */
 const OF_ROLE = /read_only|^primary_|^(?:replicaof|slaveof)$|^recovery_|^restore_command$/;
 
@@ -54,7 +54,7 @@ export const differencesAmong = (members: ReadonlyMap<NodeId, Settings>): Differ
       // A member of another kind or version lacks some settings.
       const having = [...members].filter(([, settings]) => settings.has(name));
       const byValue = [...Map.groupBy(having, ([, settings]) => settings.get(name) ?? '')];
-      const isOwn = byValue.every(([value]) => /^\/|\d\.\d+\.\d+\.\d/.test(String(value)));
+      const isOwn = byValue.every(([value]) => /^(?:\[")?\/|\d\.\d+\.\d+\.\d/.test(String(value)));
       if (byValue.length < 2 || isOwn) return [];
       const values = byValue.map(([value, same]) => ({
         value: shown(value),

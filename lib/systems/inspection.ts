@@ -29,8 +29,8 @@ export interface Inspection {
   readonly isOfClients?: true;
   /** Any member answers for all, so only one is asked. */
   readonly ofCluster?: true;
-  /** It is asked several times over one connection, `SAMPLE_MS` apart, to see whether something moves. */
-  readonly isSampled?: true;
+  /** How often it is asked over one connection, `SAMPLE_MS` apart, to see whether something moves. Absent: once. */
+  readonly samples?: number;
   /** @param body a text that isn't JSON is a string @throws if the response is something else */
   readonly read: (body: JsonValue, samples: readonly JsonValue[]) => Inspected;
 }
@@ -39,7 +39,8 @@ export type Inspections = Readonly<Partial<Record<InspectionName, Inspection>>>;
 
 /** A disk that takes this long for one sync is slow. */
 export const SAMPLE_MS: Ms = 250;
-export const SAMPLES = 7;
+/** For a request that costs next to nothing. They span more than two seconds. */
+export const SAMPLES = 10;
 
 /** Whether one sync was under way in two samples in a row. @param syncs what tells each sample's sync from others; null: none */
 export const syncFaultOf = (syncs: readonly (string | null)[]): ClueFault | undefined =>

@@ -18,25 +18,39 @@ export type Claim =
 
 /** The messages that name each fault as the cause. */
 export const CAUSES: Readonly<Record<Claim, readonly string[]>> = {
-  stopped: ['cause.process-gone.refused', 'cause.restart', 'why.holder-stopped', 'why.volatile'],
+  stopped: [
+    'cause.process-gone.refused',
+    'cause.restart',
+    'why.crashed',
+    'why.fatal-error',
+    'why.holder-stopped',
+    'why.volatile',
+  ],
   frozen: ['cause.frozen', 'why.hangs'],
   unreachable: ['cause.unreachable', 'cause.unreachable.host'],
   host: ['cause.host-gone'],
-  'peer-link': ['why.links', 'cause.partition.members', 'cause.partition', 'cause.one-way'],
+  'peer-link': [
+    'why.links',
+    'why.peer-unreachable',
+    'cause.partition.members',
+    'cause.partition',
+    'cause.one-way',
+  ],
   'client-path': ['why.withheld', 'cause.partition.monitor'],
-  'slow-disk': ['why.slow-disk', 'why.disk-stalls', 'why.disk-waits'],
+  'slow-disk': ['why.slow-disk', 'why.sync-slow', 'why.disk-stalls', 'why.disk-waits'],
   'full-disk': ['why.disk-full', 'cause.disk-full', 'why.limit-reached'],
   connections: ['why.connection-limit', 'why.clients-refused'],
   certificate: ['why.certificate-expired'],
   login: ['why.login-refused'],
   'lost-files': [
     'why.data-lost',
+    'why.files-lost',
     'why.foreign',
     'why.groups-lost',
     'why.member-lost',
     'state.vault.uninitialized',
   ],
-  split: ['why.split', 'why.foreign', 'cause.split-brain'],
+  split: ['why.split', 'why.other-cluster', 'why.foreign', 'cause.split-brain'],
   'no-group': ['why.no-group', 'why.dissolved'],
   lock: ['why.blocker', 'why.locked'],
 };
@@ -71,6 +85,8 @@ export const STEPS: Readonly<Record<string, readonly Claim[]>> = {
   'next.mysql.offline': ['stopped'],
   'next.login': ['login'],
   'next.replace': ['lost-files'],
+  'next.files-lost': ['lost-files'],
+  'next.other-cluster': ['split', 'lost-files'],
   'next.vault.join': ['lost-files'],
   'next.foreign': ['split', 'lost-files'],
   'next.restore': ['lost-files'],
@@ -94,7 +110,7 @@ const NEUTRAL: readonly string[] = `
   cause.silent cause.partition.unheard cause.failing cause.rejected cause.leader-churn cause.likely
   check.reason condition.errors condition.flapping
   next.find-out next.find-out.command next.logs next.member-logs next.database next.unread next.data-unread
-  next.own-error next.mysql.error next.redis.link-down
+  next.own-error next.read-error next.mysql.error next.redis.link-down
   next.not-responding next.restarted next.elections next.rejects next.wait next.spare
 `
   .trim()

@@ -12,7 +12,7 @@ import { loadConfig } from '#lib/settings/load.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 import { socketOf } from '#lib/systems/service/socket-of.ts';
 
-import { requestOf } from './recording.ts';
+import { inspectionOf, requestOf } from './recording.ts';
 import type { Listed, Reset, Response } from './recording.ts';
 
 // Monitors a cluster as the thread `watch` does, and posts each response. When asked, it posts the members that it has found.
@@ -40,7 +40,8 @@ const proberOf: typeof createPlannedProber = (target, options) => {
     options.onReset();
   };
   const prober = createPlannedProber(target, { ...options, onReset });
-  const { endpoint } = options.spec;
+  const { endpoint, reads } = options.spec;
+  const isInspection = endpoint === 'inspection';
   /** A request that a change of the plan ends says nothing about the member. */
   let isClosed = false;
   return {
@@ -52,9 +53,10 @@ const proberOf: typeof createPlannedProber = (target, options) => {
       prober.probe(fresh, (answer) => {
         const { sentAt, at, outcome, status, error, accepted } = answer;
         const body = textOf(endpoint === 'liveness' ? (system?.liveness ?? '') : endpoint, answer);
-        if (!isClosed)
+        // No fault of the suite changes a setting, and they are large.
+        if (!isClosed && !(isInspection && reads === 'settings'))
           post({
-            request: requestOf(target),
+            request: isInspection ? inspectionOf(reads, target) : requestOf(target),
             sentAt,
             afterMs: at - sentAt,
             outcome,

@@ -1,13 +1,13 @@
 import { Worker } from 'node:worker_threads';
 
 import { COMPILE_CACHE } from '#bench/harness/cluster/monitor.ts';
-import type { Write } from '#bench/harness/cluster/write-judge.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Period } from './outcome.ts';
-import type { Listed, LogLine, Recording, Reset, Response } from './recording.ts';
-import { logsAround } from './shipper.ts';
+import type { Listed, Recording, Reset, Response } from './recording.ts';
+import type { Cluster } from './scene.ts';
+import { logsAround, neutralizerOf } from './shipper.ts';
 
 const BASELINE_MS = 6000;
 
@@ -49,15 +49,23 @@ export const startRecorder = (config: object) => {
     },
     stop: (): Promise<unknown> => worker.terminate(),
     /** @param fault from its beginning until now */
-    finish: async (fault: Period, writes: readonly Write[], logs: readonly LogLine[]): Promise<Recording> => {
+    finish: async (
+      fault: Period,
+      { operator, logs }: Pick<Cluster, 'operator' | 'logs'>,
+    ): Promise<Recording> => {
+      const neutral = neutralizerOf(operator);
       await worker.terminate();
       const zero = fault.from;
       return {
         config: forReplay(config, members),
         endMs: fault.to - zero,
-        responses: responses.map((each) => ({ ...each, sentAt: each.sentAt - zero })),
+        responses: responses.map((each) => ({
+          ...each,
+          sentAt: each.sentAt - zero,
+          body: each.body && neutral(each.body),
+        })),
         resets: resets.map(({ host, at }) => ({ host, at: at - zero })),
-        writes: writes
+        writes: operator.writes
           .filter(({ from }) => from >= began)
           .map(({ from, to, isAccepted }) => ({ from: from - zero, to: to - zero, isAccepted })),
         logs: logsAround(logs, fault),

@@ -64,6 +64,10 @@ export const requestOf = (target: ProbeTarget): string => {
   return target.kind === 'wire' ? `${place} ${target.request}` : place;
 };
 
+/** An inspection may have the same address as a status. */
+export const inspectionOf = (name: string | null, target: ProbeTarget): string =>
+  `inspection ${name} ${requestOf(target)}`;
+
 const RECORDINGS = path.join(import.meta.dirname, 'recordings');
 
 /** Responses repeat each other, so they are compressed. To read them, run `brotli -dc FILE`. */

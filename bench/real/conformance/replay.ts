@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 
 import type { Verdict } from '#bench/harness/cluster/write-judge.ts';
 import { Alerts } from '#bench/simulations/world/alerts.ts';
-import { startReplay } from '#lib/detection/service/testdata/replay.ts';
-import type { Reply } from '#lib/detection/service/testdata/replay.ts';
+import { ABSENT, startReplay } from '#lib/detection/service/testdata/replay.ts';
+import type { Replay, Reply } from '#lib/detection/service/testdata/replay.ts';
 import { clusterSummary } from '#lib/diagnosis/summary/cluster-summary.ts';
 import type { Summary } from '#lib/events/projection.ts';
 import { renderText } from '#lib/messages/render.ts';
@@ -12,7 +12,7 @@ import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { requestOf } from './recording.ts';
+import { inspectionOf, requestOf } from './recording.ts';
 import type { Recording, Response } from './recording.ts';
 
 const SAMPLE_MS: Ms = 500;
@@ -22,7 +22,6 @@ const WARM_UP_MS: Ms = 10_000;
 const SLOWEST_CHECK_MS: Ms = 2900;
 /** A fault takes up to this long to inject. */
 const INJECTED_MS: Ms = 1000;
-const ABSENT: Reply = { afterMs: 1, outcome: 'http-status', status: 404, body: null };
 
 /** The response that was sent nearest in time. Before the fault, it is one that arrived before it, and the same afterwards. */
 const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined => {
@@ -35,6 +34,11 @@ const nearest = (responses: readonly Response[], tMs: Ms): Response | undefined 
     undefined,
   );
 };
+
+const replyOf = (found: Response | undefined): Reply =>
+  found === undefined
+    ? ABSENT
+    : { ...found, error: found.error ?? '', ...(found.outcome === 'timeout' && { afterMs: Infinity }) };
 
 export interface Replayed extends Verdict {
   readonly summary: Summary;
@@ -51,7 +55,7 @@ export const withoutWriteCheck = (recording: Recording): Recording => ({
 });
 
 /** Shows today's Quorate the responses of a recording, on a simulated clock. @returns its verdicts */
-export const replay = ({ config, responses, resets, endMs }: Recording): Replayed[] => {
+export const replay = ({ config, responses, resets, endMs, logs = [] }: Recording): Replayed[] => {
   // Seeds would be asked over the real network.
   assert.doesNotMatch(JSON.stringify(config), /"seeds"/);
   const byRequest = Map.groupBy(responses, ({ request }) => request);
@@ -60,11 +64,10 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Replaye
     target.kind === 'wire' && target.protocol === 'kafka' && target.request !== 'member'
       ? responses.filter(({ request }) => request.endsWith(` ${target.request}`))
       : (byRequest.get(requestOf(target)) ?? []);
-  const respond = (target: ProbeTarget, tMs: Ms): Reply => {
-    const found = nearest(recordedFor(target), tMs);
-    if (found === undefined) return ABSENT;
-    return { ...found, error: found.error ?? '', ...(found.outcome === 'timeout' && { afterMs: Infinity }) };
-  };
+  const respond = (target: ProbeTarget, tMs: Ms): Reply => replyOf(nearest(recordedFor(target), tMs));
+  // The recorder has looked at a slightly different time, so its answers come in their order.
+  const answer: Replay['answer'] = ({ reads }, target) =>
+    replyOf(byRequest.get(inspectionOf(reads, target))?.shift());
   const isSilent = (place: string): boolean => {
     const later = responses.filter(
       ({ request, sentAt }) => sentAt >= INJECTED_MS && request.startsWith(place),
@@ -85,9 +88,12 @@ export const replay = ({ config, responses, resets, endMs }: Recording): Replaye
   };
   const fromMs =
     Math.ceil(Math.min(-WARM_UP_MS, ...responses.map(({ sentAt }) => sentAt)) / SAMPLE_MS) * SAMPLE_MS;
+  // Older lines are those of earlier faults. A monitor would know that, and a replay has only this one.
+  const logOf: Replay['logOf'] = (address, tMs) =>
+    logs.filter(({ host, at }) => host === address.split(':')[0] && at >= fromMs && at <= tMs);
   const alerts = new Alerts();
   const { watch, clock, tMs, step, stop } = startReplay(
-    { config: JSON.stringify(config), respond, serve, killed: resets },
+    { config: JSON.stringify(config), respond, serve, answer, logOf, killed: resets },
     (_events, series) => alerts.write(series),
     { fromMs },
   );

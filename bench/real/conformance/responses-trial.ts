@@ -53,7 +53,7 @@ export const recordAgain = async (
     const from = Date.now();
     const repair = await fault.inject(victims, scene);
     await pause(Math.max(0, from + Math.max(stored.endMs, SHORTEST_MS) - Date.now()));
-    keep(await recorder.finish({ from, to: Date.now() }, operator.writes, cluster.logs));
+    keep(await recorder.finish({ from, to: Date.now() }, cluster));
     if (repair === null) return false;
     await repair();
     return await awaitSteadyWrites(operator).then(

@@ -31,7 +31,7 @@ export const logsAround = (lines: readonly LogLine[], { from, to }: Period): Log
     .toSorted((a, b) => a.at - b.at);
 
 /** @returns a function that replaces the paths of this machine in a line */
-const neutralizerOf = ({ secrets, system }: Operator): ((line: string) => string) => {
+export const neutralizerOf = ({ secrets, system }: Operator): ((line: string) => string) => {
   // Programs that aren't Debian's name the place where they are installed.
   const places = Object.keys(system.needs).flatMap(
     (file) => /^\/(?!usr\/)[^/]+\/[^/]+\//.exec(file)?.[0] ?? [],

@@ -103,7 +103,7 @@ export const runTrial = async (fault: Fault, cluster: Cluster, isRecorded: boole
     const lateMs = fault.fillsDisk === true ? (system.fullDiskLateMs ?? 0) : 0;
     if (scene.stops.length === 0) await hold(fault, Date.now(), lateMs, scene);
     const period = { from, to: Date.now() };
-    const recording = (await recorder?.finish(period, writes, cluster.logs)) ?? null;
+    const recording = (await recorder?.finish(period, cluster)) ?? null;
 
     const failing = await failingAmong(operator.running(), scene);
 

@@ -95,8 +95,13 @@ export const reasonsOf = (ranked: RankedFindings, facts: Facts): Map<Finding, Te
   const named = new Set([
     ...(isBetter ? causes.filter(isDirect) : []),
     ...ranked.impacts.slice(0, 1),
-    // Only the first note is ever told, and each change of a sentence is stored.
-    ...causes.filter((finding, i) => i === 0 || effectOfKind(finding) !== 'none'),
+    // Only the first note is told, and each change of a sentence is stored. A login that all refuse says why they can't be read.
+    ...causes.filter(
+      (finding, i) =>
+        i === 0 ||
+        effectOfKind(finding) !== 'none' ||
+        (finding.kind === 'login-refused' && finding.subjects?.length === facts.nodes.length),
+    ),
   ]);
   return new Map(
     named.values().flatMap((finding) => {

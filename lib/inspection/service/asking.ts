@@ -2,7 +2,7 @@ import type { createPlannedProber } from '#lib/detection/service/planned-prober.
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 import type { Connector } from '#lib/runtime/network/connector.ts';
-import { SAMPLE_MS, SAMPLES } from '#lib/systems/inspection.ts';
+import { SAMPLE_MS } from '#lib/systems/inspection.ts';
 
 import { replyOf } from '../questions.ts';
 import type { Question, Reply } from '../questions.ts';
@@ -52,7 +52,7 @@ export const createAsking = ({ clock, connector, proberOf }: AskingOptions) => {
         cancel();
         results.push(answer);
         const reply = replyOf(question, results, isHeld);
-        if (reply.answer.outcome === 'answered' && inspection.isSampled === true && results.length < SAMPLES)
+        if (reply.answer.outcome === 'answered' && results.length < (inspection.samples ?? 1))
           return void after(SAMPLE_MS, send);
         // The prober is still handling this answer.
         after(0, () => {

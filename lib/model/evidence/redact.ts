@@ -73,8 +73,12 @@ export const withoutSecrets = (text: string): string => {
 const SECRET_NAME =
   /pass|pwd|secret|token|credential|auth|conninfo|connect(?:ion)?[_.-]?str|command|cmd|jaas|dsn|salt|licen[sc]e|cookie|encrypt|webhook|init_(?:connect|replica|slave)|(?:^|[_.-])(?:ur[il]|env|args|options)s?$|keys?(?:$|[_.-]id$)/i;
 
-/** Whether the value of a setting must not be kept. Switches and plain numbers of other settings never hold a secret. */
-export const isSecretSetting = (name: string, value: string): boolean =>
-  SECRET_NAME.test(name)
-    ? !/^(?:on|off|yes|no|true|false|)$/i.test(value)
-    : value.length > MAX_SEARCHED || withoutSecrets(value) !== value;
+/** The value of such a setting is the secret itself, which may be a number. */
+const IS_THE_SECRET = /(?:pass(?:word|wd|phrase)?|pwd|secret|token|auth|key|salt|cookie)$/i;
+
+/** Whether the value of a setting must not be kept. */
+export const isSecretSetting = (name: string, value: string): boolean => {
+  if (!SECRET_NAME.test(name)) return value.length > MAX_SEARCHED || withoutSecrets(value) !== value;
+  const isAmount = /^-?\d{1,10}(?: ?[a-z]{1,3})?$/i.test(value) && !IS_THE_SECRET.test(name);
+  return !isAmount && !/^(?:on|off|yes|no|true|false|)$/i.test(value);
+};

@@ -7,13 +7,20 @@ import type { Inspections } from '../inspection.ts';
 
 const get = (path: string): RequestKind => ({ path, parse: 'json', okStatus: [200] });
 
-const SNAPSHOTS = 4;
+const SNAPSHOTS = 2;
 /** A thread, what all snapshots of its stack have in common, and the first frames of that. */
 const THREAD = new RegExp(
   String.raw`thread '([^']*)'\n\s*(?:${SNAPSHOTS}/${SNAPSHOTS} snapshots sharing following \d+ elements)\n\s*(\S+)`,
   'g',
 );
 const SYNCS = /FileDispatcherImpl\.force/;
+const IDLE = /park|\.wait|sleep|epoll|Worker\.run|Thread(?:Impl)?\.\w*(?:dump|Info)/i;
+
+const busyThreadsIn = (body: unknown): { name: string; frame: string }[] =>
+  Array.from(z.string().parse(body).matchAll(THREAD), ([, name = '', frame = '']) => ({
+    name,
+    frame,
+  })).filter(({ frame }) => !IDLE.test(frame));
 
 const Explanation = z.object({
   index: z.string(),
@@ -40,23 +47,19 @@ export const inspections: Inspections = {
       parse: 'text',
       okStatus: [200],
     },
-    isSampled: true,
-    read: (_last, samples) => {
-      const threads = samples.map((body) =>
-        Array.from(z.string().parse(body).matchAll(THREAD), ([, name = '', frame = '']) => ({
-          pool: /\]\[([\w-]+)\](?:\[T#\d+\])?$/.exec(name)?.[1] ?? name,
-          in: frame.replace(/^.*\//, ''),
-        })).filter(
-          (each) => !/park|\.wait|sleep|epoll|EPoll|Thread(?:Impl)?\.\w*(?:dump|Info)/i.test(each.in),
-        ),
+    // Each takes stacks, which pauses the JVM for a moment.
+    samples: 2,
+    read: (last, [first]) => {
+      const threads = busyThreadsIn(last);
+      const earlier = busyThreadsIn(first).filter((each) => SYNCS.test(each.frame));
+      const isSlow = threads.some(
+        ({ name, frame }) => SYNCS.test(frame) && earlier.some((each) => each.name === name),
       );
-      // A healthy disk is seldom caught in a sync.
-      const syncing = threads.filter((all) => all.some((each) => SYNCS.test(each.in)));
-      const isSlow = 2 * syncing.length > samples.length;
-      return {
-        table: countsOf((isSlow ? syncing : threads).at(-1) ?? []),
-        fault: isSlow ? 'sync-slow' : undefined,
-      };
+      const rows = threads.map(({ name, frame }) => ({
+        pool: /\]\[([\w-]+)\](?:\[T#\d+\])?$/.exec(name)?.[1] ?? name,
+        in: frame.replace(/^.*\/|\(.*$/g, ''),
+      }));
+      return { table: countsOf(rows), fault: isSlow ? 'sync-slow' : undefined };
     },
   },
   storage: {

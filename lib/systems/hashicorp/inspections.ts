@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import type { RequestKind } from '#lib/consensus/readings/adapter.ts';
 
-import { flattened, propertiesOf, SAMPLE_MS, settingsOf, tableOf } from '../inspection.ts';
+import { flattened, propertiesOf, SAMPLE_MS, SAMPLES, settingsOf, tableOf } from '../inspection.ts';
 import type { Inspection, Inspections } from '../inspection.ts';
 
 const get = (path: string): RequestKind => ({ path, parse: 'json', okStatus: [200] });
@@ -15,6 +15,9 @@ const Timers = z.object({
 /** How long a leader and a follower take to put entries of the log on their disk. */
 const STORES = /\.raft\.(?:leader\.dispatchLog|rpc\.appendEntries\.storeLogs|boltdb\.storeLogs)$/;
 
+/** The interval in which a disk turns slow has many quick writes from before. */
+const LONGEST_MS = 1000;
+
 /** The timers of the last interval that has ended, which is a second for Nomad, and ten for the others. */
 export const storageAt = (path: string, command: string): Inspection => ({
   command,
@@ -23,7 +26,7 @@ export const storageAt = (path: string, command: string): Inspection => ({
     const timers = samples
       .flatMap((body) => Timers.parse(body).Samples ?? [])
       .filter(({ Name }) => STORES.test(Name));
-    const slow = timers.filter(({ Mean }) => Mean >= SAMPLE_MS);
+    const slow = timers.filter(({ Mean, Max }) => Mean >= SAMPLE_MS || Max >= LONGEST_MS);
     const rows = new Map([...timers, ...slow].map((each) => [each.Name, each]));
     return {
       fault: slow.length > 0 ? 'sync-slow' : undefined,
@@ -79,7 +82,7 @@ export const consulInspections: Inspections = {
 };
 
 export const nomadInspections: Inspections = {
-  storage: { ...storageAt('/v1/metrics', 'nomad operator metrics'), isSampled: true },
+  storage: { ...storageAt('/v1/metrics', 'nomad operator metrics'), samples: SAMPLES },
   health: {
     command: 'nomad agent-info',
     request: get('/v1/agent/self'),

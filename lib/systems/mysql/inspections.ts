@@ -4,7 +4,7 @@ import type { RequestKind } from '#lib/consensus/readings/adapter.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import { withoutLiterals } from '#lib/model/evidence/redact.ts';
 
-import { countsOf, propertiesOf, settingsOf, syncFaultOf, tableOf } from '../inspection.ts';
+import { countsOf, propertiesOf, SAMPLES, settingsOf, syncFaultOf, tableOf } from '../inspection.ts';
 import type { Inspection, Inspections } from '../inspection.ts';
 import { sessionTable } from '../session-table.ts';
 import type { NamedRow } from './channels.ts';
@@ -82,17 +82,33 @@ const connections: Inspection = {
 const PENDING = ['Innodb_data_pending_fsyncs', 'Innodb_os_log_pending_fsyncs'];
 const SYNCED = ['Innodb_data_fsyncs', 'Innodb_os_log_fsyncs'];
 
+const SYNCS = `SHOW GLOBAL STATUS WHERE Variable_name LIKE 'Innodb%fsyncs' OR Variable_name IN ('Innodb_lsn_current', 'Innodb_lsn_flushed')`;
+
+/** MariaDB doesn't count the syncs of its redo log. By default it flushes that once a second, so it must move in two. */
+const isLogStuck = (
+  samples: readonly Record<string, string>[],
+  flushSeconds: string | undefined,
+): boolean => {
+  const [{ Innodb_lsn_current: written, Innodb_lsn_flushed: flushed } = {}] = samples;
+  return (
+    flushSeconds === '1' &&
+    Number(written) > Number(flushed) &&
+    samples.every((each) => each.Innodb_lsn_flushed === flushed)
+  );
+};
+
 const storage: Inspection = {
-  command: "SHOW GLOBAL STATUS LIKE 'Innodb%fsyncs'",
-  request: run('storage', "SHOW GLOBAL STATUS LIKE 'Innodb%fsyncs'"),
-  isSampled: true,
-  read: (last, samples) => {
-    const syncs = samples
-      .map(variablesIn)
-      .map((each) =>
-        PENDING.some((name) => Number(each[name]) > 0) ? SYNCED.map((name) => each[name]).join() : null,
-      );
-    const fault = syncFaultOf(syncs);
+  command: "SHOW GLOBAL STATUS LIKE 'Innodb%'",
+  request: run('storage', SYNCS, 'SELECT @@innodb_flush_log_at_timeout AS seconds'),
+  samples: SAMPLES,
+  read: (last, bodies) => {
+    const samples = bodies.map(variablesIn);
+    const syncs = samples.map((each) =>
+      PENDING.some((name) => Number(each[name]) > 0) ? SYNCED.map((name) => each[name]).join() : null,
+    );
+    const fault = isLogStuck(samples, Results.parse(last)[1]?.[0]?.seconds)
+      ? 'sync-slow'
+      : syncFaultOf(syncs);
     return { fault, table: propertiesOf(fault === undefined ? {} : variablesIn(last)) };
   },
 };

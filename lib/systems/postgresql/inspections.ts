@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { RequestKind } from '#lib/consensus/readings/adapter.ts';
 import { withoutLiterals } from '#lib/model/evidence/redact.ts';
 
-import { Row, settingsOf, syncFaultOf, tableOf } from '../inspection.ts';
+import { Row, SAMPLES, settingsOf, syncFaultOf, tableOf } from '../inspection.ts';
 import type { Inspected, Inspection, Inspections } from '../inspection.ts';
 import { sessionTable } from '../session-table.ts';
 import { message } from './status.ts';
@@ -92,7 +92,7 @@ export const inspections = {
         CASE WHEN pg_is_in_recovery() THEN pg_last_wal_receive_lsn() ELSE pg_current_wal_flush_lsn() END AS flushed
       FROM pg_stat_activity WHERE wait_event ~* '^WALSync$' ORDER BY pid LIMIT 1`,
     ),
-    isSampled: true,
+    samples: SAMPLES,
     read: (_last, samples) => {
       const syncs = samples.map((body) => rowsIn(Row, body)[0]);
       const fault = syncFaultOf(syncs.map((row) => (row === undefined ? null : JSON.stringify(row))));

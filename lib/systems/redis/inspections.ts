@@ -12,8 +12,8 @@ const GRANT = 'ACL SETUSER quorate +client|list +slowlog|get +config|get';
 /** Sentinels have none of these commands. */
 const send =
   (command: string) =>
-  ({ nativeRole, role }: Fields): RequestKind | null =>
-    nativeRole == null && role == null
+  ({ nativeRole }: Fields): RequestKind | null =>
+    nativeRole == null || nativeRole === 'sentinel'
       ? null
       : { send: `${command}\r\n`, login, isLast: true, parse: 'resp' };
 

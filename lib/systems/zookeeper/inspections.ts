@@ -32,7 +32,8 @@ export const inspections: Inspections = {
   },
   health: {
     ...command('mntr'),
-    isSampled: true,
+    // Each is a connection that ZooKeeper may log.
+    samples: 6,
     read: (last, [first]) => {
       const [before, now] = [valuesIn(first, MONITORED), valuesIn(last, MONITORED)];
       const since = (name: string): number => Number(now[name]) - Number(before[name]);

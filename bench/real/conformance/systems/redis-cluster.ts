@@ -17,7 +17,7 @@ import { REDIS } from '#bench/harness/redis.ts';
 const PORT = 6379;
 /** One in each third of the slots. */
 const KEYS = ['b', 'c', 'a'];
-const RIGHTS = '+info +cluster|info +cluster|nodes';
+const RIGHTS = '+info +cluster|info +cluster|nodes +config|get +client|list +slowlog|get';
 const CREATE_MS = 60_000;
 
 export const secured: Secured = (secrets) => ({

@@ -18,7 +18,7 @@ import { REDIS } from '#bench/harness/redis.ts';
 
 const [SERVER, SENTINEL] = [6379, 26_379];
 /** Without the second, ok-to-stop doesn't know how many replicas a write needs. */
-const SERVER_RIGHTS = '+info +config|get';
+const SERVER_RIGHTS = '+info +config|get +client|list +slowlog|get';
 const SENTINEL_RIGHTS = ['myid', 'get-master-addr-by-name', 'master', 'replicas', 'sentinels']
   .map((name) => `+sentinel|${name}`)
   .join(' ');

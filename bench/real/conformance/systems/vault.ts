@@ -5,7 +5,13 @@ import type { Secured } from '#bench/harness/cluster/secured-system.ts';
 import type { Member } from '#bench/harness/cluster/system.ts';
 import { initVault, runVault, VAULT, vaultCommands } from '#bench/harness/vault.ts';
 
-const POLICY = ['sys/storage/raft/configuration', 'sys/in-flight-req']
+const POLICY = [
+  'sys/storage/raft/configuration',
+  'sys/in-flight-req',
+  'sys/metrics',
+  'sys/storage/raft/autopilot/state',
+  'sys/config/state/sanitized',
+]
   .map((path) => `path "${path}" { capabilities = ["read"] }`)
   .join('\n');
 

@@ -5,9 +5,13 @@ import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import { stopsIn } from '#lib/maintenance/testdata/stops.ts';
 import type { Stops } from '#lib/maintenance/testdata/stops.ts';
-import type { Prober, ProberOptions } from '#lib/systems/service/probers.ts';
+import type { Prober } from '#lib/systems/service/probers.ts';
 import { createWatch } from '#lib/engine/watch.ts';
 import { createOutbox } from '#lib/events/service/outbox.ts';
+import type { PlannedProberOptions } from '#lib/detection/service/planned-prober.ts';
+import type { ReadLogs } from '#lib/inspection/service/inspector.ts';
+import { wordingsIn } from '#lib/inspection/wordings.ts';
+import type { LogLine } from '#lib/model/evidence/evidence.ts';
 import type { NewEvent } from '#lib/model/event.ts';
 import type { SeriesBatch } from '#lib/model/series/sample.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
@@ -40,6 +44,10 @@ export interface Replay {
   readonly respond: (target: ProbeTarget, tMs: Ms) => Reply | null;
   /** The result of a check that acts as a client. Absent: there is none, as recordings don't have them. */
   readonly serve?: ((target: ClientTarget, tMs: Ms) => ClientResult) | undefined;
+  /** What a member responds to an inspection. Absent: it has no such endpoint. */
+  readonly answer?: ((spec: PlannedProberOptions['spec'], target: ProbeTarget, tMs: Ms) => Reply | null) | undefined;
+  /** The lines that the store has of a member by now. Absent: logs aren't sent. */
+  readonly logOf?: ((address: string, tMs: Ms) => readonly LogLine[]) | undefined;
   /** Called at every moment; `at` is the monitor's monotonic time. */
   /** The monitor stalls for a moment in each second. */
   readonly isSlow?: boolean | undefined;
@@ -66,6 +74,8 @@ export const pollAt = <P extends TimedPoll>(own: readonly P[], tMs: Ms): P | und
   own.find((poll) => poll.tMs >= tMs) ??
   own.at(-1);
 
+export const ABSENT: Reply = { afterMs: 1, outcome: 'http-status', status: 404, body: null };
+
 const WARM_UP_MS = 30_000;
 const STALL_MS = 300;
 const STEP_MS = 10;
@@ -87,7 +97,7 @@ const hostOf = (target: ProbeTarget): string =>
 
 /** A run of the real watch; only its clock and its network are replaced. Call `stop`, which restores the timers. */
 export const startReplay = (
-  { config, respond, serve, killed = [], isSlow = false }: Omit<Replay, 'endMs' | 'inspect'>,
+  { config, respond, serve, answer = () => ABSENT, logOf, killed = [], isSlow = false }: Omit<Replay, 'endMs' | 'inspect'>,
   onOutput: (events: readonly NewEvent[], series: readonly SeriesBatch[]) => void,
   { fromMs = -WARM_UP_MS, wall = BASE, restoreWaitMs = 0 } = {},
 ) => {
@@ -99,7 +109,7 @@ export const startReplay = (
   let due: { at: Ms; run: () => void }[] = [];
   const resets: { host: string; run: () => void }[] = [];
 
-  const proberOf = (target: ProbeTarget, options: ProberOptions): Prober => {
+  const proberOf = (target: ProbeTarget, options: PlannedProberOptions): Prober => {
     const host = hostOf(target);
     resets.push({ host, run: options.onReset });
     return {
@@ -124,7 +134,12 @@ export const startReplay = (
             isClosed,
           });
         };
-        const reply = target.kind === 'client' ? replyOf(serve?.(target, tMs())) : respond(target, tMs());
+        const reply =
+          options.spec.endpoint === 'inspection'
+            ? answer(options.spec, target, tMs())
+            : target.kind === 'client'
+              ? replyOf(serve?.(target, tMs()))
+              : respond(target, tMs());
         if (reply !== null) due.push({ at: now + Math.max(1, reply.afterMs), run: () => land(reply) });
         return { expire: () => land({ outcome: 'timeout', body: null, status: null, accepted: reply?.accepted }) };
       },
@@ -132,13 +147,21 @@ export const startReplay = (
     };
   };
 
+  const readLogs: ReadLogs = (requests, done) =>
+    done(
+      requests.flatMap((request) => {
+        const lines = (logOf?.(request.address ?? '', tMs()) ?? []).map((line) => ({ ...line, at: wall + line.at - fromMs }));
+        return lines.length === 0 ? [] : { node: request.node, source: 'store', wordings: wordingsIn(lines, request) };
+      }),
+    );
+
   const loopCounters = createLoopCounters();
   const counters = new Int32Array(loopCounters);
   mock.timers.enable({ apis: ['setInterval', 'setTimeout'] });
   const stopping = new AbortController();
   const boot = `b${fromMs}`;
   const watch = createWatch(
-    { monitor: 'm', boot, config: loaded.config, found: [], loopCounters, restoreWaitMs },
+    { monitor: 'm', boot, config: loaded.config, found: [], loopCounters, restoreWaitMs, readLogs },
     clock,
     () => 0.37,
     proberOf,

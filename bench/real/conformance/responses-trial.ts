@@ -1,6 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { Operator } from '#bench/harness/cluster/operator.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -10,16 +9,21 @@ import { startRecorder } from './recorder.ts';
 import type { Recording } from './recording.ts';
 import { CALM_MS, configOf, say } from './scene.ts';
 import type { Cluster, Scene } from './scene.ts';
-import { HEALTHY_MS, sayVictims, victimsOf } from './trial.ts';
+import { failingAmong, HEALTHY_MS, sayVictims, victimsOf } from './trial.ts';
 
 const BASELINE_MS: Ms = 15_000;
 const SHORTEST_MS: Ms = 30_000;
 
 /** No Quorate says when the cluster is healthy, so its client does. @throws Error if writes keep failing */
-const awaitSteadyWrites = async (operator: Operator): Promise<void> => {
+const awaitSteadyWrites = async (scene: Scene): Promise<void> => {
+  const { operator } = scene;
   const { writes } = operator;
   const from = Date.now();
   await operator.system.awaitStarted?.(operator.running());
+  // The client stays with a member that works, and wouldn't notice one that has yet to rejoin.
+  const areServing = async (): Promise<boolean> =>
+    (await failingAmong(operator.running(), scene)).length === 0;
+  await eventually('all members take writes', areServing, HEALTHY_MS, 1000);
   const isSteady = (): boolean => {
     const failedAt = writes.findLast(({ isAccepted }) => !isAccepted)?.to ?? 0;
     return (writes.at(-1)?.from ?? 0) > Math.max(from, failedAt) + CALM_MS;
@@ -43,7 +47,7 @@ export const recordAgain = async (
   const { operator } = cluster;
   const scene: Scene = { ...cluster, watchers: [], stops: [] };
   await fault.prepare?.(operator);
-  await awaitSteadyWrites(operator);
+  await awaitSteadyWrites(scene);
   const recorder = startRecorder(configOf(operator, { write_check: cluster.writeCheck }));
   try {
     await recorder.awaitBaseline(BASELINE_MS);
@@ -56,7 +60,7 @@ export const recordAgain = async (
     keep(await recorder.finish({ from, to: Date.now() }, cluster));
     if (repair === null) return false;
     await repair();
-    return await awaitSteadyWrites(operator).then(
+    return await awaitSteadyWrites(scene).then(
       () => true,
       (cause: unknown) => (say(messageOf(cause)), false),
     );

@@ -65,7 +65,10 @@ export const hold = async (
 };
 
 /** The members at which a client fails, although others serve it. Only where any member takes writes. */
-const failingAmong = async (members: readonly Member[], { operator }: Scene): Promise<readonly Member[]> => {
+export const failingAmong = async (
+  members: readonly Member[],
+  { operator }: Scene,
+): Promise<readonly Member[]> => {
   const { system } = operator;
   if (systemOf(system.id)?.clients?.writers !== 'any') return [];
   const results = await Promise.allSettled(members.map((member) => system.write([member])));

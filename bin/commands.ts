@@ -198,7 +198,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       'list|heal|stop': 'List the sample cluster’s processes and faults, heal all faults, or stop it.',
       remove: 'Stop the sample cluster if it runs, and remove its data.',
       'fault KIND NODE [PEER] [both|to|from] [VALUE]':
-        'Cause a fault: kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full, disk-fill (seconds until it is full), disk-stall (of its whole cluster). PEER may be `monitor`.',
+        'Cause a fault: kill, stop, continue, restart, partition, slow and skew (ms), drop (%), disk-full, disk-fill (seconds until it is full), disk-stall (of its whole cluster), damage (of its journal). PEER may be `monitor`.',
     },
     options: ['url'],
     run: async (args, { url = DEFAULT_URL }) => (await import('./client.ts')).runDemo(url, args),

@@ -7,6 +7,7 @@ import { ROOT } from '#lib/runtime/installation.ts';
 import { configurationPage } from './docs/configuration.ts';
 import { findingsPage } from './docs/findings.ts';
 import { footprintPage } from './docs/footprint.ts';
+import { inspectionsPage } from './docs/inspections.ts';
 import { configSchema, withDefinitions } from './docs/json-schema.ts';
 import { alertsPage, apiPage, eventsPage, runbooksPage } from './docs/lists.ts';
 import { statesPage } from './docs/states.ts';
@@ -22,6 +23,7 @@ const files: Readonly<Record<string, string>> = {
   'docs/reference/events.md': eventsPage(),
   'docs/reference/findings.md': findingsPage(),
   'docs/reference/footprint.md': footprintPage(),
+  'docs/reference/inspections.md': inspectionsPage(),
   'docs/reference/conformance.md': conformancePage(),
   'docs/reference/runbooks.md': runbooksPage(),
   'docs/reference/series.md': await seriesPage(),

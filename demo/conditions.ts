@@ -15,6 +15,7 @@ export const conditionsBody = z.object({
   /** When the disk begins to fill, and when it is full; null: it keeps its level. */
   diskFill: z.object({ from: z.number(), to: z.number() }).nullable(),
   isDiskStalled: z.boolean(),
+  isJournalDamaged: z.boolean(),
 });
 export type Conditions = z.infer<typeof conditionsBody>;
 
@@ -25,6 +26,7 @@ export const GOOD_CONDITIONS: Conditions = {
   clockAheadMs: 0,
   diskFill: null,
   isDiskStalled: false,
+  isJournalDamaged: false,
 };
 
 /** Decides at random whether a message is lost. */

@@ -221,6 +221,14 @@ const onConditions = async (request: IncomingMessage, response: ServerResponse):
   conditions = conditionsBody.parse(JSON.parse(await bodyOf(request)));
   stalledAt = conditions.isDiskStalled ? (stalledAt ?? now()) : null;
   response.writeHead(204).end();
+  if (!conditions.isJournalDamaged) return;
+  // As a real server, it tells nobody but its log.
+  telemetry.log(
+    'ERROR',
+    'checksum mismatch in the last record of journal.jsonl, exiting to protect the data',
+  );
+  await telemetry.flush();
+  process.exit(1);
 };
 
 const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {

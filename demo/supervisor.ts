@@ -198,6 +198,7 @@ class Supervisor implements SampleCluster {
       else if (fault.kind === 'stop') await this.#continue(fault.node);
       else {
         this.#faults = this.#faults.filter((candidate) => candidate !== fault);
+        if (fault.kind === 'damage') await this.#revive(fault.node);
         await this.#tellAll();
       }
     });
@@ -246,6 +247,7 @@ class Supervisor implements SampleCluster {
       case 'partition':
         this.#faults.push(fault);
         return this.#tellAll();
+      case 'damage':
       case 'disk-stall':
       case 'disk-fill':
       case 'disk-full':
@@ -296,6 +298,9 @@ class Supervisor implements SampleCluster {
     const child = this.#child(node);
     for (const end = performance.now() + SEND_WITHIN_MS; child.alive && !child.paused;) {
       const rejected = await this.#tellOnce(node);
+      // A member with a damaged journal ends by itself. Whatever comes next must find it gone.
+      if (rejected === null && this.#faults.some((each) => each.node === node && each.kind === 'damage'))
+        return child.exited();
       if (rejected === null) return;
       if (performance.now() > end) throw new Error(`${node} does not take its faults: ${rejected}`);
       await sleep(RESEND_MS);

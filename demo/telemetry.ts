@@ -69,7 +69,7 @@ export const createTelemetry = (node: string, clockAheadMs: () => number) => {
   const keep = (queue: object[], item: object): void => {
     if (endpoint !== undefined && queue.length < QUEUE) queue.push(item);
   };
-  const send = (path: string, body: object): void => {
+  const send = (path: string, body: object): Promise<unknown> => {
     const sent = request(`${endpoint}${path}`, {
       method: 'POST',
       agent,
@@ -79,18 +79,23 @@ export const createTelemetry = (node: string, clockAheadMs: () => number) => {
     sent.on('response', (response) => response.resume());
     sent.on('timeout', () => sent.destroy());
     sent.on('error', () => undefined);
-    sent.end(JSON.stringify(body));
+    return new Promise((resolve) => sent.end(JSON.stringify(body)).once('close', resolve));
   };
-  if (endpoint !== undefined)
-    setInterval(() => {
-      if (spans.length > 0) send('/v1/traces', { resourceSpans: [{ resource, scopeSpans: [{ spans }] }] });
-      if (logRecords.length > 0)
-        send('/v1/logs', { resourceLogs: [{ resource, scopeLogs: [{ logRecords }] }] });
-      spans = [];
-      logRecords = [];
-    }, SEND_EVERY_MS).unref();
+  const flush = (): Promise<unknown> => {
+    const sent = [
+      spans.length > 0 && send('/v1/traces', { resourceSpans: [{ resource, scopeSpans: [{ spans }] }] }),
+      logRecords.length > 0 &&
+        send('/v1/logs', { resourceLogs: [{ resource, scopeLogs: [{ logRecords }] }] }),
+    ];
+    spans = [];
+    logRecords = [];
+    return Promise.all(sent);
+  };
+  if (endpoint !== undefined) setInterval(flush, SEND_EVERY_MS).unref();
 
   return {
+    /** Sends what is waiting. It never rejects. */
+    flush,
     /** @param parent null starts a trace */
     start: (
       name: string,

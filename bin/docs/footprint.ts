@@ -31,7 +31,7 @@ export const footprintPage = (): string =>
       '- A system may log a login or a request that it refuses. [Where credentials go](../credentials.md) lists what each one gets.',
       '- With `system: auto`, and when you add a cluster in the UI, Quorate first [tries the requests of other systems](../load.md#when-the-system-is-unknown). The server may log those as errors.',
       '- A [TCP check](../heartbeats.md#tcp-checks) leaves a log line every 5 s in OpenSSH, and in MariaDB unless it has a [login](../heartbeats.md#mysql-and-mariadb).',
-      '- A cluster in trouble is asked [more often](../load.md#calm-and-fast-pace). Each [standby](../scaling.md) and [observer](../observers.md) that probes a member adds its own requests.',
+      '- A cluster in trouble is asked [more often](../load.md#calm-and-fast-pace), and gets [inspections](inspections.md). A member’s settings are read every ten minutes. Each [standby](../scaling.md) and [observer](../observers.md) that probes a member adds its own requests.',
       '- Quorate deletes nothing when you turn the write check off or remove a cluster. Delete its node, key, table, database or topic yourself.',
     ].join('\n'),
   ]);

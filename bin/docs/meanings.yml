@@ -358,6 +358,8 @@ events:
   member.statement: A member names another leader or term.
   member.unreadable: A member can’t be read.
   member.readable: It can be read again.
+  member.changed: A member has another version, image or setting.
+  evidence.found: Quorate has inspected the members of a cluster in trouble, or read their logs. Its incident has the result.
   link.cut: A member doesn’t reach another one.
   link.healed: It does again.
   diagnosis.changed: The cause of a problem was found or revised.

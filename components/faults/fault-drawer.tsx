@@ -15,6 +15,7 @@ import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
 import { FillingDisk } from './filling-disk.tsx';
+import { LoggedFault } from './logged-fault.tsx';
 import { Outages } from './outages.tsx';
 import { StopSample } from './stop-sample.tsx';
 
@@ -218,6 +219,7 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
       )}
       {demo !== undefined && <Outages demo={demo} act={act} />}
       {demo !== undefined && <FillingDisk {...{ demo, act, onClose }} />}
+      {demo !== undefined && <LoggedFault {...{ demo, act, onClose }} />}
       <table className="grid-table mb-2">
         <TableHead columns={['ui.node', 'ui.state']} action="ui.faults" />
         <tbody>

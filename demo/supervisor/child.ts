@@ -87,6 +87,10 @@ export class Child {
     this.paused = this.alive && signal === 'SIGSTOP';
   }
 
+  async exited(): Promise<void> {
+    await this.#exit;
+  }
+
   async kill(): Promise<void> {
     if (this.alive) this.#process?.kill('SIGKILL');
     this.paused = false;

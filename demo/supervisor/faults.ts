@@ -18,6 +18,7 @@ export const FAULT_KINDS = [
   'disk-full',
   'disk-stall',
   'disk-fill',
+  'damage',
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -95,6 +96,7 @@ export const conditionsOf = (
     clockAheadMs: own('skew')?.value ?? 0,
     diskFill:
       filling === undefined ? null : { from: filling.at, to: filling.at + 1000 * (filling.value ?? 0) },
+    isJournalDamaged: own('damage') !== undefined,
     // The members of a group share their storage.
     isDiskStalled: faults.some(
       (fault) => fault.kind === 'disk-stall' && [fault.node, ...othersOf(fault.node)].includes(node),

@@ -26,12 +26,15 @@ export class Case implements Progress {
   since: Ms | null = null;
   /** The troubles before this one, by the wall clock. */
   skipped: readonly Period[] = [];
-  /** The findings that it has had, and whether one is new since the last look. */
-  readonly #findings = new Set<string>();
   hasNews = false;
+  readonly #findings = new Set<string>();
   readonly #logs = new Map<string, MemberLog>();
   #sampled: readonly Clue[] = [];
   #stored = '';
+
+  get hasMeasuredFault(): boolean {
+    return this.#sampled.length > 0;
+  }
 
   /** Takes the present verdict of a cluster in trouble. */
   follow(cluster: ClusterStatus, since: Ms): void {

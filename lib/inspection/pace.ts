@@ -12,16 +12,22 @@ const FIRST_READS_MS: readonly Ms[] = [3000, 4000, 5000, 8000];
 export interface Progress {
   readonly looks: number;
   readonly lookedAt: Ms;
+  /** It has a finding that it didn't have at the last look. */
+  readonly hasNews: boolean;
+  /** The last look has shown a fault. */
+  readonly hasMeasuredFault: boolean;
   readonly reads: number;
   readonly readAt: Ms;
 }
 
-/** When the members are inspected next. @param hasNews it has a finding that it didn't have at the last look */
-export const nextLookAt = ({ looks, lookedAt }: Progress, hasNews: boolean): Ms =>
-  lookedAt +
-  (hasNews && looks < MAX_PROMPT_LOOKS
-    ? LOOK_MS
-    : Math.min(LONGEST_MS, LOOK_MS * 2 ** Math.max(0, looks - 1)));
+/** When the members are inspected next. */
+export const nextLookAt = ({ looks, lookedAt, hasNews, hasMeasuredFault }: Progress): Ms => {
+  if (hasNews && looks < MAX_PROMPT_LOOKS) return lookedAt + LOOK_MS;
+  // A cause that was measured is named only for as long as that is recent.
+  return (
+    lookedAt + Math.min(hasMeasuredFault ? 2 * LOOK_MS : LONGEST_MS, LOOK_MS * 2 ** Math.max(0, looks - 1))
+  );
+};
 
 /** When their logs are read next. That costs them nothing. */
 export const nextReadAt = ({ reads, readAt }: Progress): Ms =>

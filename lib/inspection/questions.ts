@@ -94,18 +94,25 @@ const refusalIn = (value: JsonValue, bytes: Uint8Array): string | undefined => {
 export interface Reply {
   readonly answer: Answer;
   readonly inspected: Inspected;
+  /** It was held back, or got no response in time. */
+  readonly isUnanswered?: boolean;
 }
 
 /** @param results one for each time that it was asked; all but the last are `ok` */
 export const replyOf = (question: Question, results: readonly ProbeAnswer[], isHeld: boolean): Reply => {
   const { name, inspection, spec } = question;
   const about = { node: spec.node, inspection: name, command: inspection.command };
+  const isUnanswered = results.at(-1)?.outcome === 'timeout';
   const failure = (text: string, status: number | null = null): Reply => {
     const isDenied = status === 401 || status === 403 || (status === null && DENIED.test(text));
     const { grant } = inspection;
     const outcome = isDenied ? 'denied' : isHeld ? 'held' : 'failed';
     const error = cut(withoutSecrets(text), MAX_ERROR);
-    return { answer: { ...about, outcome, error, ...(isDenied && grant && { grant }) }, inspected: {} };
+    return {
+      answer: { ...about, outcome, error, ...(isDenied && grant && { grant }) },
+      inspected: {},
+      isUnanswered,
+    };
   };
   const last = results.at(-1);
   if (last?.body == null) return failure(last?.error ?? 'it has sent nothing', last?.status);

@@ -13,6 +13,7 @@ const FAULT_KINDS = [
   'skew',
   'disk-full',
   'disk-stall',
+  'damage',
   'disk-fill',
 ] as const;
 export const FaultRequestSchema = z.object({

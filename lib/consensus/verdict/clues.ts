@@ -61,9 +61,12 @@ const explains = (clue: Clue, trouble: Finding, facts: Facts): boolean => {
   if (peer !== undefined && [node, peer].some((each) => facts.liveness(each).state !== 'up')) return false;
   const foundAt = sinceOf(trouble, facts);
   const began = isCrashed ? Math.min(silentSince ?? foundAt, foundAt) - DYING_MS : foundAt - FOUND_MS;
+  const hasComeWith = firstAt < foundAt + RECENT_MS;
   // What has stopped a member, or all writes, is often logged only once.
-  const isLasting = peer === undefined && (isSilent || isFelt(trouble)) && firstAt < foundAt + RECENT_MS;
-  return firstAt >= began && (isLasting || facts.now - lastAt < RECENT_MS);
+  if (hasComeWith && peer === undefined && (isSilent || isFelt(trouble))) return firstAt >= began;
+  // A later error may say why a member doesn't start again. Beside one that runs, it is probably about something else.
+  const mayComeLater = isSilent || CLUE_FAULTS[fault] === 'stall';
+  return firstAt >= began && (hasComeWith || mayComeLater) && facts.now - lastAt < RECENT_MS;
 };
 
 /** The best clue of each member that is in trouble for a reason that isn't known. */

@@ -76,7 +76,7 @@ export const createAsking = ({ clock, connector, proberOf }: AskingOptions) => {
       const next = (): void => {
         const question = questions[replies.length];
         // A member that has left one question unanswered has enough to do.
-        if (question === undefined || replies.at(-1)?.answer.outcome === 'held') return done(replies);
+        if (question === undefined || replies.at(-1)?.isUnanswered === true) return done(replies);
         const standing = retries ? undefined : denied.get(question.spec.key);
         const take = (reply: Reply): void => {
           replies.push(reply);
@@ -93,7 +93,7 @@ export const createAsking = ({ clock, connector, proberOf }: AskingOptions) => {
     },
     turn: (): void => {
       const now = clock.mono();
-      for (const timer of [...due]) if (timer.at <= now && due.delete(timer)) timer.run();
+      for (const timer of Array.from(due)) if (timer.at <= now && due.delete(timer)) timer.run();
     },
     /** Forgets the refusals that are old. */
     prune: (): void => {

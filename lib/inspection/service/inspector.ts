@@ -174,7 +174,7 @@ export const createInspector = (options: InspectorOptions) => {
       own.follow(status, since);
       if (reading.size < MAX_AT_ONCE && !reading.has(status.id) && now >= nextReadAt(own))
         read(status.id, own);
-      if (looking.size < MAX_AT_ONCE && !looking.has(status.id) && now >= nextLookAt(own, own.hasNews))
+      if (looking.size < MAX_AT_ONCE && !looking.has(status.id) && now >= nextLookAt(own))
         look(status.id, own, null);
     }
     changes.round((cluster) => looking.has(cluster));

@@ -2,7 +2,7 @@
  * Faults that a server or a connection names in its error, whatever the system. Errors never quote a body, so they
  * repeat only these words of it.
  */
-const STATED_FAULTS = {
+export const STATED_FAULTS = {
   sealed: { pattern: /"sealed": ?true|\b(?:Vault|it) is sealed/, words: 'it is sealed' },
   'disk-full': {
     pattern: /no space left on device|disk quota exceeded|\bENOSPC\b/i,

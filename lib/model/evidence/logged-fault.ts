@@ -1,4 +1,4 @@
-import { faultIn } from '../clusters/stated-fault.ts';
+import { STATED_FAULTS } from '../clusters/stated-fault.ts';
 import { CLUE_FAULTS, isClueFault } from './clue.ts';
 import type { ClueFault } from './clue.ts';
 
@@ -6,11 +6,16 @@ const anyOf = (...phrases: RegExp[]): RegExp =>
   new RegExp(phrases.map(({ source }) => source).join('|'), 'im');
 
 /**
- * What servers, their runtimes and Linux log about a fault, besides the words of `stated-fault.ts`. A phrase that also occurs in
+ * What servers, their runtimes and Linux log about a fault. A phrase that also occurs in
  * harmless lines would name a false cause.
  */
 const PHRASES: Readonly<Partial<Record<ClueFault, RegExp>>> = {
-  'disk-full': anyOf(/\bdisk (?:is )?full\b/, /\b(?:errno|errcode|error number|OS error):? 28\b/),
+  'disk-failed': STATED_FAULTS['disk-failed'].pattern,
+  'disk-full': anyOf(
+    STATED_FAULTS['disk-full'].pattern,
+    /\bdisk (?:is )?full\b/,
+    /\b(?:errno|errcode|error number|OS error):? 28\b/,
+  ),
   'out-of-memory': anyOf(
     /\bout of memory: kill(?:ed)? process|killed by the OOM killer|result 'oom-kill'/,
     /java\.lang\.OutOfMemoryError|runtime: out of memory|heap out of memory|std::bad_alloc/,
@@ -49,8 +54,9 @@ const PHRASES: Readonly<Partial<Record<ClueFault, RegExp>>> = {
     /failed to read auto-increment value/,
   ),
   'connection-limit': anyOf(
+    STATED_FAULTS['connection-limit'].pattern,
     /connection refused because there are too many open connections|maximum connections exceeded/,
-    /too many connections from|too many concurrent connections/,
+    /too many connections from|too many concurrent connections|configured maximum of \d+ connections/,
   ),
   'peer-rejected': anyOf(
     /unable to AUTH to MASTER|invalid challenge reply|could not connect to the primary server.*(?:password|pg_hba)/,
@@ -81,15 +87,18 @@ const PHRASES: Readonly<Partial<Record<ClueFault, RegExp>>> = {
 
 /** These are about a client, or about another server that passes its error on. */
 const OF_OTHERS = /\bSTATEMENT: |\bCOPY\b|"Slow query"/;
-const NAMES = Object.keys(CLUE_FAULTS).filter(isClueFault);
-const ANY = anyOf(...Object.values(PHRASES));
 const SEARCHED = 2000;
 
-/** The fault that a line of a log names; undefined: none that is known. */
-export const faultInLine = (line: string): ClueFault | undefined => {
-  const start = line.slice(0, SEARCHED);
-  const stated = faultIn(start);
-  // One pass tells for nearly all lines that they say nothing.
-  if ((stated === undefined && !ANY.test(start)) || OF_OTHERS.test(start)) return undefined;
-  return NAMES.find((name) => name === stated || PHRASES[name]?.test(start) === true);
+/** @returns a function that tells which of some faults a line names, the most telling one first */
+export const faultFinder = (faults: readonly ClueFault[]): ((line: string) => ClueFault | undefined) => {
+  const any = anyOf(...faults.flatMap((fault) => PHRASES[fault] ?? []));
+  return (line) => {
+    const start = line.slice(0, SEARCHED);
+    // One pass tells for nearly all lines that they say nothing.
+    return any.test(start) && !OF_OTHERS.test(start)
+      ? faults.find((fault) => PHRASES[fault]?.test(start) === true)
+      : undefined;
+  };
 };
+
+export const faultInLine = faultFinder(Object.keys(CLUE_FAULTS).filter(isClueFault));

@@ -7,7 +7,7 @@ import { countsOf, propertiesOf, settingsOf, tableOf } from '../inspection.ts';
 import type { Inspections } from '../inspection.ts';
 import { login } from './login.ts';
 
-const GRANT = 'ACL SETUSER quorate +client|list +slowlog|get +config|get';
+const GRANT = 'ACL SETUSER quorate +client|list +slowlog|get';
 
 /** Sentinels have none of these commands. */
 const send =
@@ -76,8 +76,8 @@ export const inspections: Inspections = {
     }),
   },
   settings: {
-    command: "redis-cli CONFIG GET '*'",
-    grant: GRANT,
+    command: "redis-cli CONFIG GET '*' (which also reveals its passwords)",
+    grant: 'ACL SETUSER quorate +config|get',
     request: send('CONFIG GET *'),
     read: (body) => {
       const pairs = replyIn(z.array(z.string().nullable()), body).flatMap((name, i, all) =>

@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { System } from '../system.ts';
 
-export interface Simulation extends Pick<Replay, 'inspect' | 'serve' | 'isSlow'> {
+export interface Simulation extends Pick<Replay, 'inspect' | 'serve' | 'isSlow' | 'answer' | 'logOf'> {
   /** The port of every member. Members are called `n1`, `n2` and so on. */
   readonly port: number;
   readonly members?: number;
@@ -24,16 +24,14 @@ const hostOf = (member: string): string => `10.77.0.${member.slice(1)}`;
 /** Shows Quorate the responses of members that a test describes, and returns what it makes of them every 50 ms. */
 export const simulate = (
   system: System,
-  { port, members = 3, endMs, killed = {}, respond, inspect, serve, settings, isSlow }: Simulation,
+  { port, members = 3, endMs, killed = {}, respond, settings, ...more }: Simulation,
 ): readonly Moment[] => {
   const names = Array.from({ length: members }, (_, i) => `n${i + 1}`);
   const listed = names.map((node) => ({ node, address: `${hostOf(node)}:${port}` }));
   return replayWatch({
     config: JSON.stringify({ clusters: [{ name: 'simulated', system: system.id, members: listed, ...settings }] }),
     endMs,
-    inspect,
-    isSlow,
-    serve,
+    ...more,
     respond: (target, tMs) => {
       const host = target.kind === 'http' ? new URL(target.url).hostname : target.host;
       const member = `n${host.split('.').at(-1)}`;

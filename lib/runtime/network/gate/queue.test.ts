@@ -236,3 +236,15 @@ test('in any order of events, a slot has two requests open at most, and each is 
     }),
   );
 });
+
+test('an inspection gives way to a member’s own requests, and never holds them back', (t) => {
+  for (const slot of ['heartbeat', 'status', 'inspection:sessions']) {
+    const { ask, hang } = start(t);
+    hang(slot);
+    assert.match(ask('inspection:slots').state, /^held/, slot);
+  }
+  const { ask, hang } = start(t);
+  for (const slot of ['client', 'other:a', 'inspection:sessions', 'write'])
+    assert.equal(hang(slot).state, 'overdue');
+  assert.equal(ask('other:b').state, 'sent');
+});

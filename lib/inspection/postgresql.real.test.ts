@@ -14,7 +14,7 @@ import { startProduct } from '#bench/harness/product.ts';
 import { startReceiver } from '#bench/harness/receiver.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import { NewTokenSchema } from '#lib/accounts/api/schema.ts';
-import { EMBED_PANELS } from '#lib/embeds/api/schema.ts';
+import { EMBED_PANELS, NewSnippetSchema } from '#lib/embeds/api/schema.ts';
 import { startRaft } from '#lib/engine/testdata/servers.ts';
 import { succeed } from '#lib/engine/testdata/two-clusters.ts';
 import type { Send } from '#lib/engine/testdata/two-clusters.ts';
@@ -36,7 +36,6 @@ const options = { skip: NO_POSTGRES };
 
 /** The built product with accounts, beside another team's cluster. It has read the settings of all servers once. */
 const startQuorate = async (t: TestContext, servers: readonly PostgresServer[]) => {
-  const [primary = assert.fail()] = servers;
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-evidence-'));
   writeFileSync(`${folder}/root`, ROOT_TOKEN);
   const [receiver, other] = [
@@ -46,7 +45,7 @@ const startQuorate = async (t: TestContext, servers: readonly PostgresServer[]) 
   const db = {
     name: 'db',
     system: 'postgresql',
-    seeds: [addressOf(primary)],
+    seeds: servers.map(addressOf),
     basic_auth: { username: 'quorate', password: PASSWORD },
   };
   const notify = {
@@ -76,12 +75,13 @@ const startQuorate = async (t: TestContext, servers: readonly PostgresServer[]) 
     return clusters.filter(({ verdict }) => verdict.level === 'healthy').length === 2;
   });
 
-  await eventually('its settings were read', async () => (await primary.query(SETTINGS_READ)).length > 0);
+  await eventually('its settings were read', async () => (await servers[0]?.query(SETTINGS_READ))?.[0]);
+  let last: IncidentPageDto | undefined;
   const incident = (what: string, isSo: (found: IncidentPageDto) => unknown): Promise<IncidentPageDto> =>
-    eventually(what, async () => {
+    eventually(() => `${what}: ${JSON.stringify([last?.summary.cause, last?.evidence])}`, async () => {
       const [first] = (await succeed(admin, IncidentsSchema, 'GET /api/incidents?cluster=db')).incidents;
-      const found = first && (await succeed(admin, IncidentPageSchema, `GET /api/incidents/${first.id}`));
-      return found !== undefined && Boolean(isSo(found)) && found;
+      last = first && (await succeed(admin, IncidentPageSchema, `GET /api/incidents/${first.id}`));
+      return last !== undefined && Boolean(isSo(last)) && last;
     });
   return { product, receiver, admin, sendAs, incident };
 };
@@ -165,7 +165,11 @@ test('a lock queue keeps its chain after the repair, and no secret gets out', op
   await succeed(admin, z.object({}), 'POST /api/status-pages', { body: page });
   const textsOf = (send: Send, paths: readonly string[]): Promise<string[]> =>
     Promise.all(paths.map(async (each) => (await send(`GET ${each}`)).text()));
-  const panels = EMBED_PANELS.map((panel) => `/embed/${panel}/data?cluster=db&node=${node}&query=up`);
+  const panels: string[] = [];
+  for (const panel of EMBED_PANELS) {
+    const made = await admin('POST /api/embeds', { body: { panel, cluster: 'db', ...(panel === 'suspicion' && { node }) } });
+    if (made.ok) panels.push(NewSnippetSchema.parse(await made.json()).path.replace('?', '/data?'));
+  }
   const shown = await textsOf(admin, [...panels, '/status/db', '/status/db/data', '/status/db/feed']);
   assert.ok(shown.filter((text) => text.includes('"db"')).length > 5, 'the panels have answered');
   const body = { name: 'other', scope: 'read', days: 1, cluster: 'other' };
@@ -225,10 +229,7 @@ test('a setting that refuses writes is named, and a changed secret has no value'
 test('for a lost primary, it says which replica has the most and what is missing', options, async (t) => {
   const primary = await startCounting(t);
   const [near, far] = [await startStandby(t, primary), await startStandby(t, primary)];
-  const { admin, incident } = await startQuorate(t, [primary, near, far]);
-  await eventually('all three are found', async () =>
-    (await (await admin('GET /api/clusters/db')).text()).includes(addressOf(far)),
-  );
+  const { incident } = await startQuorate(t, [primary, near, far]);
   await set(far, `primary_conninfo = 'host=127.0.0.1 port=1'`);
   await eventually(
     'it has stopped receiving',

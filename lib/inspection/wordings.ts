@@ -93,7 +93,7 @@ const wordingOf = ({ at, line: whole, level }: LogLine, peers: LogRequest['peers
 };
 
 /** The most telling first: those that name a fault, then by severity, then the earliest. */
-export const byWorth = (a: Wording, b: Wording): number =>
+const byWorth = (a: Wording, b: Wording): number =>
   Number(a.fault === undefined) - Number(b.fault === undefined) ||
   a.severity - b.severity ||
   a.firstAt - b.firstAt;

@@ -92,12 +92,18 @@ const fitting = (troubles: readonly Finding[], faults: Clues['faults'], facts: F
 };
 
 const withSetting = (finding: Finding, changes: Clues['changes'], facts: Facts): Finding => {
-  const { subjects = [], reason = finding.kind } = finding;
+  const { subjects = [], reason = finding.kind, state } = finding;
   const since = sinceOf(finding, facts);
+  // Some states are settings, such as Galera's `wsrep_desync`.
+  const states = facts.ownReports
+    ?.flatMap(({ states: seen }) => seen)
+    .filter((seen) => state !== undefined && seen.state?.meaning === state.meaning);
+  const isNamed = (name: string): boolean =>
+    NAMED_SETTINGS[reason]?.test(name) ?? states?.some(({ words }) => words.startsWith(`${name}: `)) ?? false;
   // One that was changed after the trouble began is an attempt to repair it.
   const changed = changes.findLast(
     ({ node, name, after, before }) =>
-      NAMED_SETTINGS[reason]?.test(name) === true &&
+      isNamed(name) &&
       (subjects.length === 0 || subjects.includes(node)) &&
       after <= since &&
       before > since - SETTING_MS,

@@ -78,11 +78,14 @@ const startQuorate = async (t: TestContext, servers: readonly PostgresServer[]) 
   await eventually('its settings were read', async () => (await servers[0]?.query(SETTINGS_READ))?.[0]);
   let last: IncidentPageDto | undefined;
   const incident = (what: string, isSo: (found: IncidentPageDto) => unknown): Promise<IncidentPageDto> =>
-    eventually(() => `${what}: ${JSON.stringify([last?.summary.cause, last?.evidence])}`, async () => {
-      const [first] = (await succeed(admin, IncidentsSchema, 'GET /api/incidents?cluster=db')).incidents;
-      last = first && (await succeed(admin, IncidentPageSchema, `GET /api/incidents/${first.id}`));
-      return last !== undefined && Boolean(isSo(last)) && last;
-    });
+    eventually(
+      () => `${what}: ${JSON.stringify([last?.summary.cause, last?.evidence])}`,
+      async () => {
+        const [first] = (await succeed(admin, IncidentsSchema, 'GET /api/incidents?cluster=db')).incidents;
+        last = first && (await succeed(admin, IncidentPageSchema, `GET /api/incidents/${first.id}`));
+        return last !== undefined && Boolean(isSo(last)) && last;
+      },
+    );
   return { product, receiver, admin, sendAs, incident };
 };
 
@@ -167,7 +170,9 @@ test('a lock queue keeps its chain after the repair, and no secret gets out', op
     Promise.all(paths.map(async (each) => (await send(`GET ${each}`)).text()));
   const panels: string[] = [];
   for (const panel of EMBED_PANELS) {
-    const made = await admin('POST /api/embeds', { body: { panel, cluster: 'db', ...(panel === 'suspicion' && { node }) } });
+    const made = await admin('POST /api/embeds', {
+      body: { panel, cluster: 'db', ...(panel === 'suspicion' && { node }) },
+    });
     if (made.ok) panels.push(NewSnippetSchema.parse(await made.json()).path.replace('?', '/data?'));
   }
   const shown = await textsOf(admin, [...panels, '/status/db', '/status/db/data', '/status/db/feed']);

@@ -37,3 +37,6 @@ export const peersOf = ({ members }: Group['plan'], node: NodeId): LogRequest['p
 
 export const isUp = ({ nodes }: Projection, node: NodeId): boolean =>
   ['up', 'recovering'].includes(nodes.get(node)?.state ?? '');
+
+export const isUnreadable = (cluster: ClusterStatus): boolean =>
+  cluster.level === 'unknown' && findingsIn(cluster).some(({ kind }) => kind === 'unreadable');

@@ -79,7 +79,8 @@ const fitting = (troubles: readonly Finding[], faults: Clues['faults'], facts: F
   const isAbout = (trouble: Finding, { node, peer = node }: Clue): boolean =>
     isFelt(trouble)
       ? !isAccountedFor
-      : KINDS[trouble.kind].role === 'cause' && [node, peer].some((each) => trouble.subjects?.includes(each));
+      : (KINDS[trouble.kind].role === 'cause' || effectOfKind(trouble) === 'hides') &&
+        [node, peer].some((each) => trouble.subjects?.includes(each));
   const all = faults
     .filter((clue) => isOpen(clue.node))
     .filter((clue) => troubles.some((trouble) => isAbout(trouble, clue) && explains(clue, trouble, facts)))

@@ -92,16 +92,15 @@ export const reasonsOf = (ranked: RankedFindings, facts: Facts): Map<Finding, Te
   );
   // Direct evidence tells more than which members can't be read.
   const isBetter = impact !== undefined && effectOfKind(impact) === 'hides';
+  const direct = causes.filter(isDirect);
+  // A login that all refuse says why they can't be read, unless they have a fault: RabbitMQ refuses all logins with a full disk.
+  const isLockedOut = ({ kind, subjects }: Finding): boolean =>
+    kind === 'login-refused' && subjects?.length === facts.nodes.length && direct.length === 0;
   const named = new Set([
-    ...(isBetter ? causes.filter(isDirect) : []),
+    ...(isBetter ? direct : []),
     ...ranked.impacts.slice(0, 1),
-    // Only the first note is told, and each change of a sentence is stored. A login that all refuse says why they can't be read.
-    ...causes.filter(
-      (finding, i) =>
-        i === 0 ||
-        effectOfKind(finding) !== 'none' ||
-        (finding.kind === 'login-refused' && finding.subjects?.length === facts.nodes.length),
-    ),
+    // Only the first note is told, and each change of a sentence is stored.
+    ...causes.filter((finding, i) => i === 0 || effectOfKind(finding) !== 'none' || isLockedOut(finding)),
   ]);
   return new Map(
     named.values().flatMap((finding) => {

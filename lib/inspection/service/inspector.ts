@@ -15,7 +15,7 @@ import type { MemberLog } from '../logged.ts';
 import { LOOK_MS, nextLookAt, nextReadAt } from '../pace.ts';
 import { questionsFor } from '../questions.ts';
 import type { Reply } from '../questions.ts';
-import { isUp, peersOf, subjectsOf } from '../subjects.ts';
+import { isUnreadable, isUp, peersOf, subjectsOf } from '../subjects.ts';
 import { successionOf } from '../succession.ts';
 import { withTelling } from '../telling.ts';
 import { wordingsIn } from '../wordings.ts';
@@ -168,13 +168,20 @@ export const createInspector = (options: InspectorOptions) => {
       if (own.since !== null) step({ kind: 'clues', cluster, clues: NO_CLUES });
       if (own.end(clock.wall())) cases.delete(cluster);
     }
-    for (const [{ cluster: status = null, since = 0 } = {}] of troubles.values()) {
-      if (status === null) continue;
+    for (const status of state.projection().clusters.values()) {
+      const trouble = troubles.get(status.id)?.[0];
+      // Members that can't be read are asked nothing more, but their logs may say why.
+      if (trouble === undefined && !isUnreadable(status)) continue;
       const own = cases.getOrInsertComputed(status.id, () => new Case());
-      own.follow(status, since);
+      own.follow(status, (trouble ?? status).since);
       if (reading.size < MAX_AT_ONCE && !reading.has(status.id) && now >= nextReadAt(own))
         read(status.id, own);
-      if (looking.size < MAX_AT_ONCE && !looking.has(status.id) && now >= nextLookAt(own))
+      if (
+        trouble !== undefined &&
+        looking.size < MAX_AT_ONCE &&
+        !looking.has(status.id) &&
+        now >= nextLookAt(own)
+      )
         look(status.id, own, null);
     }
     changes.round((cluster) => looking.has(cluster));

@@ -21,7 +21,7 @@ export const AnswerTable = ({ answer }: { answer: ShownAnswer }) => {
         <p className="text-ink-3">{t(outcome === 'held' ? 'found.held' : 'found.failed', { error })}</p>
       ) : (
         <div className="scroll-x" role="group" aria-label={write(titleOf(answer))} tabIndex={0}>
-          <table className="grid-table dense">
+          <table className="grid-table">
             <thead>
               <tr>
                 {table.columns.map((name) => (
@@ -31,7 +31,7 @@ export const AnswerTable = ({ answer }: { answer: ShownAnswer }) => {
                 ))}
               </tr>
             </thead>
-            <tbody className="font-mono text-xs">
+            <tbody className="font-mono text-xs [&_td]:h-6.5">
               {rowsOf(table).map((cells, row) => (
                 // oxlint-disable-next-line react/no-array-index-key -- rows may be equal, and never move
                 <tr key={row}>

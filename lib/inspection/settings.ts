@@ -15,8 +15,9 @@ const NAME = /^[\w.-]{1,120}$/;
 /** What makes a member itself: its names, addresses and files. */
 const OWN =
   /(?:^|[_.-])(?:host(?:name)?|addr(?:ess(?:es)?)?|ip|port|bind|listen(?:ers)?|advertised?|name|id|u?uid|dir(?:s|ectory|ectories)?|path|file(?:name)?|socket|index|basename)(?:$|[_.-])|[a-z](?:Host|Addr|Address|Ip|Port|Name|I[dD]|Dir|Path|File)/;
-/** Primaries and replicas differ in these by design. */
-const OF_ROLE = /read_only|^primary_|^(?:replicaof|slaveof)$|^recovery_|^restore_command$/;
+/** Members differ in these by design. */
+const OF_ROLE =
+  /read_only|^primary_|^(?:replicaof|slaveof)$|^recovery_|^restore_command$|^auto_increment_offset$/;
 
 export const withoutSecretValues = (
   read: Readonly<Record<string, string>>,

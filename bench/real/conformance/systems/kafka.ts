@@ -12,7 +12,12 @@ import { createJavaClient, LOGGING, NEEDS_JAVA, writeKeyStore } from '../../java
 const JARS = process.env.KAFKA_JARS ?? '/no/kafka/jars';
 const CLASSES = `${JARS}/*`;
 /** Those of `docs/systems/kafka.md` that aren't optional. */
-const RIGHTS = ['DESCRIBE CLUSTER kafka-cluster', 'DESCRIBE TOPIC *', 'DESCRIBE_CONFIGS TOPIC *'];
+const RIGHTS = [
+  'DESCRIBE CLUSTER kafka-cluster',
+  'DESCRIBE TOPIC *',
+  'DESCRIBE_CONFIGS TOPIC *',
+  'DESCRIBE_CONFIGS CLUSTER kafka-cluster',
+];
 const CHECK_TOPIC = 'quorate-write-check';
 const LOGINS = {
   plain: 'plain.PlainLoginModule required username=admin password=admin user_admin=admin;',

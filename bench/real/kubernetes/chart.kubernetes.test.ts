@@ -5,6 +5,7 @@ import { QUORATE, SERVERS } from '#bench/harness/kubernetes/images.ts';
 import { NO_IPV6 } from '#bench/harness/kubernetes/network.ts';
 
 import { drainStory } from './drain.ts';
+import { evidenceStory } from './evidence.ts';
 import { installStory } from './install.ts';
 
 // In one file, so that the images are built once.
@@ -18,3 +19,5 @@ test(
   options,
   (t) => installStory(t, family),
 );
+
+test('with rbac.readLogs, the log of a pod says why it doesn’t start', options, evidenceStory);

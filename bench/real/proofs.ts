@@ -31,7 +31,8 @@ export const REAL_SYSTEMS: Proofs = {
     run: script('real/systems/main.ts', '--built'),
     does: 'leaders under faults, changes of membership, and faults from public reports',
     needs: 'root, nft, the systems',
-    takes: '[SYSTEM…] [--only faults|operations|reported] [--faults N] [--operation NAME] [--case NAME]',
+    takes:
+      '[SYSTEM…] [--only faults|operations|reported|held-out] [--faults N] [--operation NAME] [--case NAME] [--blind] [--keep FOLDER]',
     isMarkdown: true,
   },
   record: {

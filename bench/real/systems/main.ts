@@ -13,7 +13,8 @@ import { OPERATIONS_HEAD, proveOperations } from './operations-proof.ts';
 import { OPERATIONS } from './operations.ts';
 import { prove } from './proof.ts';
 import type { Outcome } from './proof.ts';
-import type { Cases } from './reported/case.ts';
+import type { Cases, HeldOutCases } from './reported/case.ts';
+import { HELD_OUT_HEAD, proveHeldOut } from './reported/held-out-proof.ts';
 import { proveReported, REPORTED_HEAD } from './reported/proof.ts';
 
 /**
@@ -24,6 +25,7 @@ import { proveReported, REPORTED_HEAD } from './reported/proof.ts';
  * Then it changes the members of the clusters in `bench/real/conformance/systems`, where the writes of their own clients are the
  * judge. `--only faults` and `--only operations` run one part, and `--operation grow` one change.
  * `--only reported` stages the faults from public reports in `bench/real/systems/reported`, and `--case NAME` one of them.
+ * `--only held-out` does so for those that test the search for causes: see `HeldOutOptions` for `--blind` and `--keep`.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -31,6 +33,8 @@ const { values, positionals } = parseArgs({
     only: { type: 'string' },
     operation: { type: 'string', multiple: true },
     case: { type: 'string', multiple: true },
+    blind: { type: 'boolean', default: false },
+    keep: { type: 'string' },
     faults: { type: 'string' },
     built: { type: 'boolean', default: false },
   },
@@ -127,7 +131,10 @@ for (const { secured } of operated)
 const reported = (await load<Cases>('reported/cases', 'reported')).flatMap(({ secured, cases }) =>
   cases.map((fault) => ({ secured, fault })),
 );
-const caseNames = reported.map(({ fault }) => fault.name);
+const heldOut = (await load<HeldOutCases>('reported/held-out', 'held-out')).flatMap(({ secured, cases }) =>
+  cases.map((fault) => ({ secured, fault })),
+);
+const caseNames = [...reported, ...heldOut].map(({ fault }) => fault.name);
 if (values.case?.some((name) => !caseNames.includes(name)))
   throw new Error(`--case takes ${caseNames.join(', ')}`);
 if (reported.length > 0) console.log(`\n${row(REPORTED_HEAD)}\n${row(REPORTED_HEAD.map(() => '---'))}`);
@@ -136,5 +143,12 @@ for (const { secured, fault } of reported) {
   const result = await proveReported(secured, fault, values.built);
   console.log(row(result.cells));
   areRight &&= result.isRight;
+}
+if (heldOut.length > 0) console.log(`\n${row(HELD_OUT_HEAD)}\n${row(HELD_OUT_HEAD.map(() => '---'))}`);
+for (const { secured, fault } of heldOut) {
+  if (values.case?.includes(fault.name) === false) continue;
+  const result = await proveHeldOut(secured, fault, { isBlind: values.blind, folder: values.keep });
+  console.log(row(result.cells));
+  areRight &&= result.isStaged;
 }
 process.exit(areRight ? 0 : 1); // some clients keep trying to connect

@@ -66,3 +66,16 @@ export const restartWith = async ({ all, operator }: Scene, ...args: string[]): 
     await eventually(`${name} listens`, listens, 120_000, 500);
   }
 };
+
+/** A fault that was chosen without knowing how Quorate looks for causes. Only what its incident says is of interest. */
+export interface HeldOutCase
+  extends Pick<Case, 'name' | 'source' | 'writes' | 'prepare' | 'inject'>, Required<Pick<Case, 'cause'>> {
+  /** What a member logs if the fault is staged. Absent: nothing. */
+  readonly logged?: RegExp;
+}
+
+/** What each file in `held-out` exports. */
+export interface HeldOutCases {
+  readonly secured: Secured;
+  readonly cases: readonly HeldOutCase[];
+}

@@ -29,7 +29,7 @@ const FAULT_MS = { least: 20_000, most: 45_000 };
 const RIGHT_MS = 8000;
 const START_MS = 60_000;
 
-const sceneOf = (operator: Operator, secrets: Secrets): Promise<Scene> =>
+export const sceneOf = (operator: Operator, secrets: Secrets): Promise<Scene> =>
   eventually('a leader', async () => {
     const { members: all, system } = operator;
     const leads = await Promise.all(all.map(async (member) => system.leads?.(member) ?? true));

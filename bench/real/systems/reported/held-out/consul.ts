@@ -4,20 +4,16 @@ import type { HeldOutCase } from '../case.ts';
 
 export { secured } from '../../../conformance/systems/consul.ts';
 
-const MONTH_S = 30 * 86_400;
-
 export const cases: readonly HeldOutCase[] = [
   {
-    name: 'offline-for-too-long',
-    source: 'https://github.com/hashicorp/consul/issues/20110',
-    cause:
-      'By its own record, a server was offline for longer than server_rejoin_age_max, so it refuses to start.',
+    name: 'node-id-empty',
+    source: 'https://github.com/hashicorp/consul/issues/3489',
+    cause: 'A forced restart has left a server’s file node-id empty, so it exits at every start.',
     writes: 'succeed',
-    logged: /refusing to rejoin cluster/,
+    logged: /uuid string is wrong length/,
     inject: async ({ follower, operator }) => {
       await operator.kill(follower);
-      const record = { last_seen_unix: Math.round(Date.now() / 1000) - MONTH_S };
-      await writeFile(`${follower.folder}/data/server_metadata.json`, JSON.stringify(record));
+      await writeFile(`${follower.folder}/data/node-id`, '');
       await operator.start(follower);
     },
   },

@@ -1,4 +1,5 @@
 import { administer } from '#bench/harness/mysql.ts';
+import { eventually } from '#bench/harness/wait.ts';
 
 import type { HeldOutCase } from '../case.ts';
 
@@ -11,6 +12,8 @@ export const cases: readonly HeldOutCase[] = [
     cause: 'Root has written to a replica despite read_only, so its replication stops at a duplicate key.',
     writes: 'succeed',
     logged: /Duplicate entry/,
+    prepare: ({ follower }) =>
+      eventually('it has the table', () => administer(follower, ['SELECT 1 FROM shop.orders'])),
     inject: ({ follower }) =>
       administer(follower, ["INSERT INTO shop.orders (value) VALUES ('a'), ('b'), ('c')"]),
   },

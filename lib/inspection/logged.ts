@@ -16,6 +16,8 @@ export interface MemberLog {
 export const NEW_MS: Ms = 120_000;
 /** One that was also logged in this time before is usual. */
 export const USUAL_MS: Ms = 1_200_000;
+/** One that had ended this long before is left out if there are later ones, as after a start with its usual warnings. */
+const BEFORE_MS: Ms = 25_000;
 const MAX_QUOTES = 4;
 
 /**
@@ -39,12 +41,15 @@ export const cluesIn = (logs: readonly MemberLog[]): Clue[] => {
 };
 
 /** The lines of each member that are new since just before a trouble, and older ones that name a fault and go on. */
-export const quotesIn = (logs: readonly MemberLog[], since: Ms): Quote[] =>
-  [...Map.groupBy(logs, ({ node }) => node).values()].flatMap((sources) => {
+export const quotesIn = (logs: readonly MemberLog[], since: Ms): Quote[] => {
+  const from = since - BEFORE_MS;
+  const hasLater = logs.some(({ wordings }) => wordings.some(({ firstAt }) => firstAt >= from));
+  return [...Map.groupBy(logs, ({ node }) => node).values()].flatMap((sources) => {
     const all = sources.map(({ node, source, wordings }) =>
       wordings.flatMap(({ line, count, firstAt, lastAt, fault }): Quote[] => {
         const isOld = firstAt < since - NEW_MS;
         if (isOld && (fault === undefined || lastAt < since - NEW_MS)) return [];
+        if (hasLater && fault === undefined && lastAt < from) return [];
         return [
           { node, source, line, count, firstAt, lastAt, ...(fault && { fault }), ...(isOld && { isOld }) },
         ];
@@ -59,3 +64,4 @@ export const quotesIn = (logs: readonly MemberLog[], since: Ms): Quote[] =>
       .slice(0, MAX_QUOTES)
       .sort((a, b) => a.firstAt - b.firstAt);
   });
+};

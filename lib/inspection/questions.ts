@@ -5,6 +5,7 @@ import type { JsonValue } from '#lib/consensus/readings/rules.ts';
 import { probeKey } from '#lib/detection/plan-endpoints.ts';
 import type { MonitorState } from '#lib/detection/state.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
+import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { Answer } from '#lib/model/evidence/evidence.ts';
 import { cut, withoutSecrets } from '#lib/model/evidence/redact.ts';
 import { CLIENT_ENDPOINT } from '#lib/model/targets/client-check.ts';
@@ -94,7 +95,7 @@ const refusalIn = (value: JsonValue, bytes: Uint8Array): string | undefined => {
 export interface Reply {
   readonly answer: Answer;
   readonly inspected: Inspected;
-  /** It was held back, or got no response in time. */
+  /** It was held back, got no response in time, or found no free connection. */
   readonly isUnanswered?: boolean;
 }
 
@@ -102,7 +103,6 @@ export interface Reply {
 export const replyOf = (question: Question, results: readonly ProbeAnswer[], isHeld: boolean): Reply => {
   const { name, inspection, spec } = question;
   const about = { node: spec.node, inspection: name, command: inspection.command };
-  const isUnanswered = results.at(-1)?.outcome === 'timeout';
   const failure = (text: string, status: number | null = null): Reply => {
     const isDenied = status === 401 || status === 403 || (status === null && DENIED.test(text));
     const { grant } = inspection;
@@ -111,7 +111,7 @@ export const replyOf = (question: Question, results: readonly ProbeAnswer[], isH
     return {
       answer: { ...about, outcome, error, ...(isDenied && grant && { grant }) },
       inspected: {},
-      isUnanswered,
+      isUnanswered: results.at(-1)?.outcome === 'timeout' || faultIn(text) === 'connection-limit',
     };
   };
   const last = results.at(-1);

@@ -11,13 +11,14 @@ test('a member’s text becomes one line of at most 300 characters', () => {
   }
 });
 
-test('passwords in it are left out', () => {
+test('passwords and the data of statements are left out', () => {
   for (const text of [
     'connect to mongodb://app:s3@cret@db:27017 failed',
     'host=db password=cret user=app',
     "host=db password='a \\' cret' user=app",
     "Query: 'CREATE USER app IDENTIFIED BY 'cret''",
     "ALTER USER app IDENTIFIED WITH 'caching_sha2_password' AS 'cret'",
+    "Error 'Duplicate entry 'cret' for key 'PRIMARY'' on query. Default database: ''. Query: 'INSERT INTO t VALUES ('cret')'",
   ])
     assert.doesNotMatch(asWords(text), /cret/);
   assert.equal(asWords('Access denied (using password: YES)'), 'Access denied (using password: YES)');

@@ -1,3 +1,5 @@
+import { cut, withoutSecrets } from '../evidence/redact.ts';
+
 /** What a state, a role or a switch that a member reports means. Each system lists its own in its `states.ts`. */
 export interface MemberState<Code extends string = string> {
   /**
@@ -42,16 +44,9 @@ export interface StateSeen {
 
 const MAX_LENGTH = 300;
 
-/** A member's text as it is stored and shown: one line of limited length, without the passwords of connection strings. */
-export const asWords = (text: string): string => {
-  const line = text
-    .slice(0, 10 * MAX_LENGTH)
-    .replace(/(:\/\/[^\s:/@]*:)\S*@/g, '$1***@')
-    .replace(/(password=|identified (?:with \S+ )?(?:by|as) )(?:'(?:\\.|[^'\\])*'?|\S+)/gi, '$1***')
-    .replace(/\s+/g, ' ')
-    .trim();
-  return line.length > MAX_LENGTH ? `${line.slice(0, MAX_LENGTH - 1).toWellFormed()}…` : line;
-};
+/** A member's text as it is stored, shown and sent: one line of limited length, without secrets and the data of statements. */
+export const asWords = (text: string): string =>
+  cut(withoutSecrets(text).replaceAll(/\s+/g, ' ').trim(), MAX_LENGTH);
 
 /** Whether a state is expected now and then, and leaves the member its vote, as during a backup. */
 export const isRoutine = ({ state }: StateSeen): boolean =>

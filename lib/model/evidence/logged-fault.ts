@@ -35,7 +35,7 @@ const PHRASES: Readonly<Partial<Record<ClueFault, RegExp>>> = {
   ),
   'files-denied': anyOf(
     /(?:open|creat|mkdir|access|writ|renam)\w*\b.{0,200}\bpermission denied\b(?! for| to)/,
-    /java\.nio\.file\.AccessDeniedException|has (?:invalid permissions|wrong ownership)/,
+    /java\.nio\.file\.AccessDeniedException|has (?:invalid permissions|wrong ownership)|permissions on \S+ are too open/,
   ),
   'other-cluster': anyOf(
     /cluster ID mismatch|INCONSISTENT_CLUSTER_ID|InconsistentClusterId|invalid cluster\.id in/,

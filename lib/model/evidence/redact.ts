@@ -47,16 +47,17 @@ const IN_TEXT: readonly (readonly [RegExp, string])[] = [
   [/\b(Bearer|Basic) [\w+/=.~-]{8,}/g, `$1 ${HIDDEN}`],
   [
     new RegExp(
-      String.raw`((?:${SECRET})\\?["']?(?:\s*[=:]\s*|\s+(?=["'])))(?!YES\)|NO\))(?:"[^"]*"?|'[^']*'?|\S+)`,
+      String.raw`((?:${SECRET})\\?["']?(?:\s*[=:]\s*|\s+(?=["'])))(?!YES\)|NO\))(?:"[^"]*"?|'(?:\\.|[^'\\])*'?|\S+)`,
       'gi',
     ),
     `$1${HIDDEN}`,
   ],
   // PostgreSQL and MySQL repeat the values that a statement has failed on.
-  [/(\)=\(|Failing row contains \(|Duplicate entry ').*/s, '$1…'],
+  [/(\)=\(|Failing row contains \().*/s, '$1…'],
+  [/(Duplicate entry ')(?:.*(' for key )|.*)/s, '$1…$2'],
 ];
 const STATEMENT =
-  /\b(?:STATEMENT|statement|Query|QUERY|was running|SQL statement):? +['"]?(?=[A-Za-z]+ )|\b(?=IDENTIFIED )/;
+  /\b(?:STATEMENT|statement|Query|QUERY|was running|SQL statement):? +['"]?(?=[A-Za-z]+ )|\b(?=(?i:IDENTIFIED (?:BY|WITH|VIA|AS)) )/;
 
 /** A line of a log, an error or a value, without what looks like a password, and without the literals of a statement in it. */
 export const withoutSecrets = (text: string): string => {

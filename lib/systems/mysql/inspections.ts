@@ -49,7 +49,10 @@ const sessions: Inspection = {
     const blockers = new Set(all.flatMap(({ wait }) => wait?.blockers ?? []));
     const shown = all.flatMap(({ id, wait, ageMs, isIdle, transaction }, i) => {
       const row = rows[i] ?? {};
-      const isAtRest = isIdle || (/^(?:Slave_SQL|Connect|Query)$/.test(row.command ?? '') && row.info === '');
+      const isAtRest =
+        isIdle ||
+        (/^(?:Slave_SQL|Connect|Query)$/.test(row.command ?? '') && row.info === '') ||
+        row.info === 'Group replication applier module';
       if (isAtRest && transaction === '' && wait === null && !blockers.has(id)) return [];
       const state = isIdle ? (transaction === '' ? 'Sleep' : 'Sleep, in transaction') : (row.state ?? '');
       return {

@@ -1,44 +1,14 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { test } from 'node:test';
-import type { TestContext } from 'node:test';
 
-import { administer } from '#bench/harness/mysql.ts';
-import { freePort } from '#bench/harness/ports.ts';
-import { startProgram } from '#bench/harness/program.ts';
-import {
-  awaitServer,
-  commandOf,
-  MARIADB,
-  MYSQL,
-  replicate,
-  usersOf,
-} from '#bench/harness/replicated-mysql.ts';
-import type { Flavor } from '#bench/harness/replicated-mysql.ts';
+import { MARIADB, MYSQL, replicate, usersOf } from '#bench/harness/replicated-mysql.ts';
 import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterStatus } from '#lib/events/projection.ts';
+import { startMysql } from '#lib/systems/mysql/testdata/real-server.ts';
 import { watchCluster } from '#lib/systems/testdata/watch-cluster.ts';
 
 const INSERT = 'INSERT INTO quorate.write_check (id) VALUES (5)';
-
-const start = async (t: TestContext, flavor: Flavor, id: number) => {
-  const folder = mkdtempSync(`${tmpdir()}/quorate-mysql-`);
-  const port = await freePort();
-  const program = startProgram([
-    ...(await commandOf(flavor, { address: '127.0.0.1', folder }, id)),
-    `--port=${port}`,
-    '--skip-name-resolve',
-  ]);
-  t.after(() => program.stop().then(() => rmSync(folder, { recursive: true })));
-  await awaitServer({ folder });
-  return {
-    folder,
-    port,
-    node: `127.0.0.1:${port}`,
-    run: (...statements: string[]) => administer({ folder }, statements),
-  };
-};
 
 const isHealthyWith =
   (margin: number) =>
@@ -53,7 +23,7 @@ for (const flavor of [MARIADB, MYSQL])
       const isMysql = flavor === MYSQL;
       const semiSync = `SET GLOBAL rpl_semi_sync_${isMysql ? 'source' : 'master'}`;
       const change = isMysql ? 'CHANGE REPLICATION SOURCE TO SOURCE' : 'CHANGE MASTER TO MASTER';
-      const [source, replica] = [await start(t, flavor, 1), await start(t, flavor, 2)];
+      const [source, replica] = [await startMysql(t, flavor, 1), await startMysql(t, flavor, 2)];
       await source.run(
         `${semiSync}_enabled = OFF`,
         ...usersOf(flavor),

@@ -134,6 +134,13 @@ test('an old line is quoted only if it names a fault and goes on, and is marked'
   );
 });
 
+test('the warnings of a start give way to an error that comes with the trouble', () => {
+  const quoted = (...n3: [number, string][]) =>
+    play({ dead: FOREVER, logs: { n3 } }).evidence.quotes.map(({ line }) => line);
+  assert.deepEqual(quoted([-60_000, 'WARN runs as root']), ['WARN runs as root']);
+  assert.deepEqual(quoted([-60_000, 'WARN runs as root'], [-500, 'ERROR bad id']), ['ERROR bad id']);
+});
+
 test('the error of an earlier outage is new in the next one', () => {
   const logs: Story['logs'] = {
     n3: [

@@ -14,8 +14,7 @@ import type { DemoDto, FaultRequest } from '#lib/status/demo-schema.ts';
 import { request } from '#lib/view/client/http.ts';
 import { sinceSpan } from '#lib/view/format/time.ts';
 
-import { FillingDisk } from './filling-disk.tsx';
-import { LoggedFault } from './logged-fault.tsx';
+import { Lessons } from './lessons.tsx';
 import { Outages } from './outages.tsx';
 import { StopSample } from './stop-sample.tsx';
 
@@ -218,8 +217,7 @@ export const FaultDrawer = ({ open, onClose }: { open: boolean; onClose: () => v
         </ul>
       )}
       {demo !== undefined && <Outages demo={demo} act={act} />}
-      {demo !== undefined && <FillingDisk {...{ demo, act, onClose }} />}
-      {demo !== undefined && <LoggedFault {...{ demo, act, onClose }} />}
+      {demo !== undefined && <Lessons {...{ demo, act, onClose }} />}
       <table className="grid-table mb-2">
         <TableHead columns={['ui.node', 'ui.state']} action="ui.faults" />
         <tbody>

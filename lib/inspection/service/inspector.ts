@@ -198,6 +198,8 @@ export const createInspector = (options: InspectorOptions) => {
     },
     /** @returns how long it is until the first of these clusters may be asked again; 0: one is being asked now */
     lookAgain: (clusters: readonly ClusterId[], actor: string | null): Ms | null => {
+      // The trouble may be younger than the last round.
+      round(clock.mono());
       const waits = clusters.flatMap((cluster) => {
         const own = cases.get(cluster);
         if (own?.since == null) return [];

@@ -41,6 +41,9 @@ export const questionsFor = (state: MonitorState, cluster: ClusterId, node: Node
   if (group === undefined || config === undefined || config.isInspected === false || via !== undefined)
     return [];
   if (system?.inspections === undefined || address === null || !isHostPort(address)) return [];
+  // Each question would be one more failed login.
+  const findings = state.projection().clusters.get(cluster)?.findings ?? [];
+  if (findings.some(({ kind, subjects }) => kind === 'login-refused' && subjects.includes(node))) return [];
   const known = group.known(node);
   const own = { ...config, address, access: accessFor(system.expects, config.access) };
   const ofClients = state.probes().get(probeKey(cluster, node, CLIENT_ENDPOINT))?.target;

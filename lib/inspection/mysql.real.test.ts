@@ -37,7 +37,10 @@ test(
     t.after(() => product.stop());
     const isShown = async (text: RegExp) => text.test(JSON.stringify(await product.get('/api/clusters/db')));
     await eventually('it is healthy', () => isShown(/"level":"healthy"/));
-    const evidence = <T>(what: string, of: (found: IncidentPageDto['evidence'][number]) => T) =>
+    const evidence = <T>(
+      what: string,
+      of: (found: IncidentPageDto['evidence'][number]) => T | null | undefined,
+    ) =>
       eventually(
         what,
         async () => (await product.get<IncidentPageDto>('/api/incidents/1')).evidence.map(of)[0],

@@ -14,6 +14,8 @@ interface Story {
   dead?: [from: number, to: number][];
   /** From 0 on, n3 responds, but knows no leader. */
   isCutOff?: boolean;
+  /** n1 never accepts Quorate's login. */
+  isLockedOut?: boolean;
   answer?: Replay['answer'];
   keys?: object;
   endMs?: number;
@@ -27,7 +29,15 @@ const ok = (body: string | object): Reply => ({
 });
 
 /** An etcd that n1 leads. */
-const play = ({ logs = {}, dead = [], isCutOff = false, answer, keys, endMs = 12_000 }: Story) => {
+const play = ({
+  logs = {},
+  dead = [],
+  isCutOff = false,
+  isLockedOut,
+  answer,
+  keys,
+  endMs = 12_000,
+}: Story) => {
   const members = [1, 2, 3].map((id) => ({ node: `n${id}`, address: `10.77.0.${id}:2379` }));
   const events: NewEvent[] = [];
   const asked: { name: string | null; at: number }[] = [];
@@ -41,6 +51,7 @@ const play = ({ logs = {}, dead = [], isCutOff = false, answer, keys, endMs = 12
         const id = hostname.at(-1);
         if (id === '3' && dead.some(([from, to]) => at >= from && at < to))
           return { afterMs: 1, outcome: 'refused', status: null, body: null };
+        if (isLockedOut === true && id === '1') return { ...ok(''), outcome: 'http-status', status: 401 };
         if (pathname === '/metrics') return ok('up 1\n');
         if (pathname === '/health') return ok({ health: 'true' });
         if (!pathname.endsWith('/status')) return { ...ok(''), outcome: 'http-status', status: 404 };
@@ -236,6 +247,12 @@ test('a setting that has changed by chance is shown, but is no cause', () => {
     evidence.differences.map(({ name }) => name),
     ['quota-backend-bytes'],
   );
+});
+
+test('a member that refuses the login is asked nothing', () => {
+  const story = { dead: FOREVER, keys: { bearer_token: 'old' } };
+  assert.notDeepEqual(play(story).asked, []);
+  assert.deepEqual(play({ ...story, isLockedOut: true }).asked, []);
 });
 
 test('without inspections, members are asked nothing, but their logs still count', () => {

@@ -57,7 +57,7 @@ const IN_TEXT: readonly (readonly [RegExp, string])[] = [
   [/(Duplicate entry ')(?:.*(' for key )|.*)/s, '$1…$2'],
 ];
 const STATEMENT =
-  /\b(?:STATEMENT|statement|Query|QUERY|was running|SQL statement):? +['"]?(?=[A-Za-z]+ )|\b(?=(?i:IDENTIFIED (?:BY|WITH|VIA|AS)) )/;
+  /\b(?:STATEMENT|statement|Query|QUERY|was running|SQL statement):? +['"]?(?=[A-Za-z]+ )|\b(?=IDENTIFIED |identified (?:by|with|via|as) )/;
 
 /** A line of a log, an error or a value, without what looks like a password, and without the literals of a statement in it. */
 export const withoutSecrets = (text: string): string => {

@@ -8,7 +8,8 @@ import type { Outcome } from './world/run.ts';
 
 /**
  * Compares everything the monitor reports with the truth, in simulated worlds under random faults. Ctrl-C prints a
- * report on the worlds simulated so far, and `--first SEED` continues from there. `--observed` adds an observer.
+ * report on the worlds simulated so far, and `--first SEED` continues from there. `--observed` adds an observer. `--calm` lets
+ * clusters come to rest between faults, and checks that no evaluation that is skipped would have changed a verdict.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -17,9 +18,10 @@ const { values, positionals } = parseArgs({
     first: { type: 'string' },
     threads: { type: 'string' },
     observed: { type: 'boolean', default: false },
+    calm: { type: 'boolean', default: false },
   },
 });
-const isObserved = values.observed;
+const options = { isObserved: values.observed, isCalm: values.calm };
 const first = Number(values.first ?? 1);
 const last = Number(positionals[0] ?? 10_000);
 
@@ -35,7 +37,7 @@ const playAll = async (): Promise<Outcome[]> => {
   };
   const playSome = (): Promise<void> =>
     new Promise((resolve, reject) => {
-      const workerData = { next, last, isObserved };
+      const workerData = { next, last, ...options };
       const thread = new Worker(new URL('world/play-thread.ts', import.meta.url), { workerData });
       thread
         .on('message', take)
@@ -51,6 +53,6 @@ if (values.seed === undefined) {
   console.log(reportOf(outcomes));
   process.exitCode = outcomes.every((outcome) => failuresOf(outcome).length === 0) ? 0 : 1;
 } else {
-  const outcome = await play(Number(values.seed), { isObserved, write: (line) => console.log(line) });
+  const outcome = await play(Number(values.seed), { ...options, write: (line) => console.log(line) });
   process.exitCode = failuresOf(outcome).length === 0 ? 0 : 1;
 }

@@ -7,7 +7,7 @@ import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { createGroup } from './group.ts';
+import { createGroup } from './create-group.ts';
 
 const CONFIG = `clusters:
   - name: kv

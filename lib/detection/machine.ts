@@ -112,6 +112,10 @@ export type Input =
   | { readonly kind: 'event'; readonly event: EventDraft; readonly actor: string | null }
   /** The caller's work for an item threw. Recorded as an error of that item. */
   | { readonly kind: 'failed'; readonly failure: Failure }
+  /** Somebody waits for verdicts that rest on the next readings of these clusters. */
+  | { readonly kind: 'asked'; readonly clusters: readonly ClusterId[] }
+  /** A client is about to read the current state, including the numbers of clusters. */
+  | { readonly kind: 'snapshot-wanted' }
   /** A client received a snapshot of the current state. Later events get a later timestamp. */
   | { readonly kind: 'snapshot-taken'; readonly nodes: readonly JudgedNode[] };
 
@@ -191,6 +195,6 @@ export interface Monitor {
   step(input: Input, at: Instant): Effects;
   /** Whether `spare-time` may still have something to do before the next tick. */
   isBusy(): boolean;
-  /** For reads: see `snapshots`. Only `step` changes it, but a node that is read processes its deferred heartbeats. */
+  /** For reads: see `snapshots`. Only `step` changes it. */
   readonly state: MonitorState;
 }

@@ -264,17 +264,17 @@ test('after our restart, a node that has always refused connections still has no
 test('a large fleet counts first heartbeats once a second, but a failure at once', () => {
   const targets = Array.from({ length: 1001 }, (_, i) => `10.0.0.1:${i + 1}`);
   const [late, crashing] = targets;
-  const job = { name: 'fleet', interval: '1s', pull: { path: '/' }, static_configs: [{ targets }] };
+  const job = { name: 'fleet', interval: '1500ms', pull: { path: '/' }, static_configs: [{ targets }] };
   const { run, kill, state } = begin(
     (node, at) =>
-      node === late && at < 1000 ? 'nothing' : node === crashing && at >= 2100 ? 'refused' : 'ok',
+      node === late && at < 1000 ? 'nothing' : node === crashing && at >= 2500 ? 'refused' : 'ok',
     { config: JSON.stringify({ heartbeats: [job] }) },
   );
   const sentenceAfter = (ms: Ms): string | undefined => {
     run(ms, true);
     return state.groups.get('fleet')?.status()?.sentence.code;
   };
-  assert.equal(sentenceAfter(1500), 'verdict.nodes-some');
+  assert.equal(sentenceAfter(1900), 'verdict.nodes-some');
   assert.equal(state.nodes.get(late ?? '')?.decision.state, 'up');
   assert.equal(sentenceAfter(600), 'verdict.nodes-up');
   kill(crashing ?? '');

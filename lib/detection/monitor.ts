@@ -11,6 +11,7 @@ import { createMemberReports } from './clusters/member-reports.ts';
 import { createProvenReads } from './clusters/proven-reads.ts';
 import { createReadTimes } from './clusters/read-times.ts';
 import { createSchedule } from './clusters/schedule.ts';
+import { createShownNumbers } from './clusters/shown-numbers.ts';
 import { createSeriesClusters } from './from-series/clusters.ts';
 import { NO_ALIASES } from './hosts/hosts.ts';
 import { createLocator } from './hosts/locator.ts';
@@ -124,7 +125,6 @@ export const createMonitor = ({
   const clusterEvaluator = createClusterEvaluator({
     ...parts,
     schedule,
-    reports: memberReports,
     stoppableIn: (group, at) => stoppableIn?.(monitor.state, group, maintained, at) ?? [],
     isReadProven: provenReads.has,
     plannedLeaderOf: planning.leaderOf,
@@ -132,7 +132,8 @@ export const createMonitor = ({
   });
   const readTimes = createReadTimes(groups);
   const held = createHeldRequests(nodes);
-  const periodicSeries = createPeriodicSeries(parts);
+  const periodicSeries = createPeriodicSeries(parts, clusterEvaluator.measure);
+  const shownNumbers = createShownNumbers(parts, clusterEvaluator.measure);
   const machines = createMachineReadings(registry);
   const fromSeries = createSeriesClusters(groups, (id) => nodes.get(id)?.decision.state === 'down');
   const symptoms = createSymptoms();
@@ -273,7 +274,7 @@ export const createMonitor = ({
       case 'answer':
         if (input.answer.hold === undefined) held.takeSent(input.key, input.answer);
         else held.takeHeld(probes.get(input.key), input.answer);
-        return nodeEvaluator.defer(input) ? undefined : read(input, at);
+        return read(input, at);
       case 'reread':
         memberReports.hurry(probes.get(input.key), at.mono);
         return input.endsWait === true
@@ -298,7 +299,7 @@ export const createMonitor = ({
       case 'series':
         if (fromSeries.take(input.readings, at)) planning.outdate();
         follow(at);
-        return fromSeries.read(input.readings, at).forEach((group) => registry.changed.add(group));
+        return fromSeries.read(input.readings, at, (group) => memberReports.weigh(group, at.mono));
       case 'symptoms':
         return symptoms.take(input.symptoms, at);
       case 'clues':
@@ -332,6 +333,12 @@ export const createMonitor = ({
         return output.emit([input.event], input.actor);
       case 'failed':
         return failures.note(input.failure, at);
+      case 'asked':
+        return input.clusters
+          .flatMap((id) => groups.get(id) ?? [])
+          .forEach((group) => schedule.unsettle(group, at.mono));
+      case 'snapshot-wanted':
+        return shownNumbers.renew(at);
       case 'snapshot-taken':
         resendLate(parts, input.nodes);
         return output.snapshotTaken();
@@ -368,7 +375,8 @@ export const createMonitor = ({
       held: held.of,
       readTimes: readTimes.of,
       paceOf: (cluster, at) => (health.holds(at) ? 'delayed' : memberReports.paceOf(cluster, at)),
-      isEvaluated: (group, at) => schedule.holds(group, at - (group.outlook()?.at ?? -Infinity)),
+      isEvaluated: (group, at) => schedule.isCurrent(group, at),
+      isResting: schedule.isResting,
       seriesSearch: fromSeries.search,
       projection: output.projection,
       versions,

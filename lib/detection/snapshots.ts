@@ -96,7 +96,7 @@ export const changesSince = (
 const isExpected = ({ groups, readTimes }: MonitorState, spec: ProbeSpec): boolean =>
   spec.endpoint === 'liveness' ||
   (spec.endpoint !== 'canary' &&
-    (readTimes(spec).isAbsent !== true || spec.reads === groups.get(spec.job)?.endpoints.statement));
+    (!readTimes(spec).isAbsent || spec.reads === groups.get(spec.job)?.endpoints.statement));
 
 /** The last result from a silent observer says nothing about now. */
 const isOutdated = ({ nodes }: MonitorState, node: NodeId): boolean => {

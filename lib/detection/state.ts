@@ -48,6 +48,8 @@ export interface MonitorState {
   readonly paceOf: (cluster: ClusterId, at: Ms) => Pace;
   /** Whether the last evaluation of a cluster whose members report still holds. @param at monotonic */
   readonly isEvaluated: (group: Group, at: Ms) => boolean;
+  /** Whether a cluster needs no evaluation, because nothing could change its verdict. @param at monotonic */
+  readonly isResting: (group: Group, at: Ms) => boolean;
   readonly seriesSearch: () => SeriesSearch;
   readonly projection: () => Projection;
   readonly witnesses: Pick<Witnesses, 'fresh' | 'linkOf' | 'hearings' | 'latest'>;

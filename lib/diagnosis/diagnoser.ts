@@ -137,8 +137,14 @@ export const createDiagnoser = (state: MonitorState) => {
   let evaluatedAt: Ms | null = null;
   /** The clusters that are left in this round. */
   let waiting: ClusterId[] = [];
-  /** The evaluations at which clusters were found well. They are observed again after their next one. */
+  /** The verdicts at which clusters were found well. They are observed again after their next evaluation. */
   const wellAsOf = new WeakSet<object>();
+  /** A wrong clock doesn't change the verdict. */
+  const needsLook = ({ plan, status }: Group, at: Instant): boolean =>
+    !wellAsOf.has(status() ?? plan) ||
+    plan.members.some(({ node }) =>
+      isSkewed({ clockOffset: state.nodes.get(node)?.clock.offset(at) ?? null }),
+    );
   let clockOf: ReturnType<typeof clocksOf> | undefined;
   const beginRound = (): void => {
     const ids = [...state.groups.values()].flatMap(({ plan }) =>
@@ -238,7 +244,7 @@ export const createDiagnoser = (state: MonitorState) => {
       const groups: Group[] = [];
       for (let members = 0; members < most && waiting.length > 0; members += 1) {
         const group = state.groups.get(waiting.shift() ?? '');
-        if (group === undefined || wellAsOf.has(group.outlook() ?? group)) continue;
+        if (group === undefined || !needsLook(group, at)) continue;
         groups.push(group);
         members += group.plan.members.length;
       }
@@ -255,8 +261,8 @@ export const createDiagnoser = (state: MonitorState) => {
           patient?.diagnosis.length === 0 &&
           !patient.isReported &&
           !nodes.some(({ measures }) => isSkewed(measures));
-        const outlook = state.groups.get(id)?.outlook();
-        if (isWell && outlook != null) wellAsOf.add(outlook);
+        const status = state.groups.get(id)?.status();
+        if (isWell && status != null) wellAsOf.add(status);
         return diagnoseCluster(observation, isWell, at);
       });
     },

@@ -111,6 +111,7 @@ const readsOf = (
 ): Omit<DetectionService, 'push' | 'acceptSize' | 'checkNow' | 'forget' | 'lookAgain'> => ({
   changesSince: (version, limit) => {
     const at = now();
+    monitor.step({ kind: 'snapshot-wanted' }, at);
     const changes = changesSince(monitor.state, version, at, limit);
     monitor.step({ kind: 'snapshot-taken', nodes: changes.nodes }, at);
     return changes;

@@ -18,7 +18,11 @@ const ensemble = (name: string, more = {}) => ({
 const start = (config: object) => {
   const world = createWorld(JSON.stringify(config));
   const requested: string[] = [];
-  const confirm = createConfirmation(world.inspect()[0], ({ key }) => void requested.push(key));
+  const confirm = createConfirmation(
+    world.inspect()[0],
+    ({ key }) => void requested.push(key),
+    (clusters) => world.step({ kind: 'asked', clusters }),
+  );
   return {
     ...world,
     requested,

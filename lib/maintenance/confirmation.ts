@@ -1,6 +1,6 @@
 import type { MonitorState } from '#lib/detection/state.ts';
 import { message } from '#lib/messages/message.ts';
-import type { NodeId } from '#lib/model/clusters/node.ts';
+import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import type { NodeSelection } from '#lib/model/clusters/selection.ts';
 import { listed } from '#lib/model/strings/listed.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
@@ -25,8 +25,13 @@ export type Reread = (probe: ProbeSpec, isRenewed: boolean) => void;
 /**
  * Returns `okToStop` with a yes only by readings from after `askedAt`. Until those are there, it requests them, and the
  * answer is a pending `unknown`. Times are monotonic.
+ * @param ask has these clusters evaluated with their next readings, even if those say nothing new
  */
-export const createConfirmation = (state: MonitorState, reread: Reread) => {
+export const createConfirmation = (
+  state: MonitorState,
+  reread: Reread,
+  ask: (clusters: readonly ClusterId[]) => void,
+) => {
   const requestedAt = new WeakMap<ProbeSpec, Ms>();
   const request = (missing: readonly MissingReading[], at: Ms): void => {
     let left = MAX_REQUESTS;
@@ -41,6 +46,7 @@ export const createConfirmation = (state: MonitorState, reread: Reread) => {
 
   return (selection: NodeSelection, maintained: ReadonlySet<NodeId>, askedAt: Ms, at: Ms): StopAnswer => {
     const found = okToStop(state, selection, maintained, at);
+    ask(found.restsOn);
     if (found.answer !== 'yes') return found;
     const leaving = maintained.union(new Set(found.nodes));
     const given = new Map(found.clusters.map((each) => [each.id, each]));

@@ -7,9 +7,6 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { Obstacle } from './answer.ts';
 
-/** In a larger plain group, calm nodes count as they are: reading all deferred heartbeats would pause the thread. */
-const MAX_EXAMINED = 200;
-
 /** Whether what we know of a cluster is about now. Times are monotonic. */
 export const isCurrent = (state: MonitorState, group: Group, at: Ms): boolean =>
   state.projection().monitor.isolatedSince === null &&
@@ -55,14 +52,8 @@ export const obstaclesIn = (
   group: Group,
   at: Ms,
 ): ((node: NodeId) => Obstacle | null) => {
-  const { adapter, members, seriesMs } = group.plan;
-  if (adapter === null) {
-    const isLarge =
-      members.length > MAX_EXAMINED &&
-      state.nodes.get(members[0]?.node ?? '')?.runtime.plan.via === undefined;
-    return (node) =>
-      isLarge && state.nodes.get(node)?.isCalm === true ? null : obstacleOfNode(state, node, at);
-  }
+  const { adapter, seriesMs } = group.plan;
+  if (adapter === null) return (node) => obstacleOfNode(state, node, at);
   return (node) =>
     (seriesMs !== undefined && !state.nodes.has(node) ? null : obstacleOfNode(state, node, at)) ??
     obstacleOfMember(group, node);

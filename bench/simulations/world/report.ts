@@ -37,11 +37,13 @@ const delayTable = (outcomes: readonly Outcome[]): string[] => {
   ];
 };
 
-/** False claims where the monitor could have known better. */
-export const failuresOf = ({ seed, falseClaims }: Outcome): string[] =>
-  falseClaims
+/** False claims where the monitor could have known better, and evaluations that it should have made. */
+export const failuresOf = ({ seed, falseClaims, skipped }: Outcome): string[] => [
+  ...falseClaims
     .filter(({ isExcused }) => !isExcused)
-    .map((claim) => `--seed ${seed}: at ${seconds(claim.at)} s ${falseText(claim)}`);
+    .map((claim) => `--seed ${seed}: at ${seconds(claim.at)} s ${falseText(claim)}`),
+  ...(skipped.wrongly === null ? [] : [`--calm --seed ${seed}: ${skipped.wrongly}`]),
+];
 
 /** Summarizes many simulated worlds. */
 export const reportOf = (outcomes: readonly Outcome[]): string => {
@@ -50,9 +52,11 @@ export const reportOf = (outcomes: readonly Outcome[]): string => {
   const [right, late, unsure] = (['right', 'late', 'unsure'] as const).map((each) =>
     grouped(sum(outcomes, ({ counts }) => counts[each])),
   );
+  const skipped = sum(outcomes, (each) => each.skipped.count);
   return [
     `${grouped(outcomes.length)} worlds with ${grouped(sum(outcomes, ({ groups }) => groups))} groups, ${grouped(sum(outcomes, ({ faults }) => faults.length))} faults`,
     `claims: ${right} right, ${late} true less than 10 s ago, ${unsure} "not known"`,
+    ...(skipped === 0 ? [] : [`skipped evaluations that were checked: ${grouped(skipped)}`]),
     `worlds with a false claim: ${failed.length}`,
     `worlds with a claim that is false, though nobody in the monitor's place could know: ${excused.length} (neither it nor anybody whom it reaches hears a living node)`,
     ...failed.slice(0, MAX_FAILURES).flatMap((outcome) => failuresOf(outcome).slice(0, 1)),

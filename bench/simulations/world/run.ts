@@ -1,4 +1,5 @@
 import { Random } from '#bench/harness/random.ts';
+import { withEagerTwin } from '#lib/detection/testdata/eager-twin.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { beginFault } from './faults.ts';
@@ -13,6 +14,8 @@ const EPOCH = Date.UTC(2026, 0, 1);
 const WARM_UP_MS = 8000;
 const END_MS = 50_000;
 const JUDGE_MS = 100;
+/** Clusters come to rest after 15 s without news, which is longer than the usual pauses. */
+const CALMER = 3;
 
 export interface Outcome {
   readonly seed: number;
@@ -21,11 +24,15 @@ export interface Outcome {
   readonly falseClaims: readonly FalseClaim[];
   readonly delays: readonly Delay[];
   readonly counts: Judge['counts'];
+  /** In a calm world: how many evaluations were skipped, and the first that would have changed something. */
+  readonly skipped: { readonly count: number; readonly wrongly: string | null };
 }
 
 export interface PlayOptions {
   /** Gives each monitor an observer. */
   readonly isObserved?: boolean;
+  /** Leaves more time between faults, and checks each evaluation that is skipped. */
+  readonly isCalm?: boolean;
   /** When the simulation ends. Doesn't affect what happens before. */
   readonly endMs?: Ms;
   /** Receives the transcript: every fault, every change in what the monitors report, and every false claim. */
@@ -51,15 +58,22 @@ const createCauses = () => {
 /** Simulates the world of a seed. The same seed gives the same world, faults and claims. */
 export const play = async (
   seed: number,
-  { endMs = END_MS, write, isObserved = false }: PlayOptions = {},
+  { endMs = END_MS, write, isObserved = false, isCalm = false }: PlayOptions = {},
 ): Promise<Outcome> => {
   const random = new Random(seed);
   const scenario = drawScenario(random);
-  using world = new World(
+  const stretch = isCalm ? CALMER : 1;
+  const skipped = { count: 0, wrongly: null as string | null };
+  const noteSkipped = (count: number, [difference]: readonly string[]): void => {
+    skipped.count += count;
+    if (difference !== undefined) skipped.wrongly ??= `at ${agenda.now / 1000} s ${difference}`;
+  };
+  using world: World = new World(
     scenario,
     new Random(random.below(2 ** 32)),
     EPOCH,
     isObserved ? new Random(seed + 2 ** 31) : undefined,
+    isCalm ? (options) => withEagerTwin(options, noteSkipped) : undefined,
   );
   const { agenda } = world;
   const causes = createCauses();
@@ -86,16 +100,16 @@ export const play = async (
       say(`FAULT ${fault.text}`);
       causes.note(agenda.now, fault.concerns, fault.kind);
     }
-    agenda.after(pauseMs(random), disturb);
+    agenda.after(stretch * pauseMs(random), disturb);
   };
-  agenda.after(WARM_UP_MS, disturb);
+  agenda.after(stretch * WARM_UP_MS, disturb);
   const transcribe = write === undefined ? () => undefined : createTranscript(judges, say);
   agenda.every(JUDGE_MS, () => {
     for (const judge of judges) judge.judge();
     transcribe();
   });
   for (const { id, host, group } of scenario.seats) say(`${id} on ${host}, ${group?.protocol ?? 'plain'}`);
-  await agenda.runUntil(endMs);
+  await agenda.runUntil(stretch * endMs);
 
   const counts = { right: 0, unsure: 0, late: 0, false: 0 };
   for (const judge of judges)
@@ -107,5 +121,6 @@ export const play = async (
     falseClaims: judges.flatMap((judge) => judge.falseClaims),
     delays: judges.flatMap((judge) => judge.delays),
     counts,
+    skipped,
   };
 };

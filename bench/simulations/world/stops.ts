@@ -74,7 +74,7 @@ export const playStops = async (seed: number, rounds: number): Promise<Stop[][]>
   const ask = async (questions: readonly ReturnType<typeof draw>[]) => {
     const state = monitor.state();
     if (state === null) return [];
-    const confirm = createConfirmation(state, monitor.reread);
+    const confirm = createConfirmation(state, monitor.reread, monitor.ask);
     const settled = new Set(world.groups.filter(isSettled));
     const askedAt = agenda.now;
     const open = new Set(questions);

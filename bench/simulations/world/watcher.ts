@@ -47,6 +47,8 @@ export interface WatcherOptions {
   /** The addresses of names. */
   readonly resolved?: ReadonlyMap<string, readonly string[]>;
   readonly onEvent?: (event: NewEvent) => void;
+  /** Absent: it makes an ordinary one. */
+  readonly monitorOf?: typeof createMonitor | undefined;
 }
 
 export interface Gap {
@@ -73,6 +75,7 @@ export interface Watcher extends Disposable {
   /** Loads the same configuration again. */
   reload(): void;
   readonly reread: Reread;
+  readonly ask: (clusters: readonly string[]) => void;
   /** Exactly these nodes are in maintenance from now on. */
   maintain(nodes: readonly string[]): void;
   /** Exactly these limits are reached from now on. */
@@ -94,7 +97,16 @@ const FORGOTTEN_MS = 8000;
 const LOOP_COUNTS_PER_TICK = 2;
 
 export const createWatcher = (options: WatcherOptions): Watcher => {
-  const { name, config, agenda, epoch, random, peerAt, resolved = new Map() } = options;
+  const {
+    name,
+    config,
+    agenda,
+    epoch,
+    random,
+    peerAt,
+    resolved = new Map(),
+    monitorOf = createMonitor,
+  } = options;
   let jumpedMs = 0;
   let frozenSince: Ms | null = null;
   let held: (() => void)[] = [];
@@ -110,7 +122,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
       if (frozenSince !== null) held.push(() => run(work));
       else if (boot === boots) owner.run(run, work);
     };
-    const monitor = createMonitor({
+    const monitor = monitorOf({
       name,
       boot: `${name}.${boot}`,
       network: { resolved: () => resolved, ownHosts: [] },
@@ -198,7 +210,10 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     gaps,
     projection: () => (frozenSince === null ? process.state.projection() : null),
     state: () => (frozenSince === null && process.state.config() !== null ? process.state : null),
-    members: (cluster) => process.state.groups.get(cluster)?.numbers().members ?? [],
+    members: (cluster) => {
+      process.step({ kind: 'snapshot-wanted' });
+      return process.state.groups.get(cluster)?.numbers().members ?? [];
+    },
     written: () => {
       const written = series;
       series = [];
@@ -237,6 +252,7 @@ export const createWatcher = (options: WatcherOptions): Watcher => {
     },
     [Symbol.dispose]: () => process.end(),
     reread: (probe, isRenewed) => process.observers.reread(probe, isRenewed),
+    ask: (clusters) => process.step({ kind: 'asked', clusters }),
     maintain: (nodes) => process.run(() => process.step({ kind: 'maintained', nodes })),
     reach: (limits) => process.run(() => process.step({ kind: 'reached', limits })),
     acceptSize: (cluster) => process.step({ kind: 'size-accepted', cluster, actor: null }),

@@ -26,6 +26,14 @@ test('the monitor makes no plainly false claim, whatever fails', async () => {
   assert.deepEqual(outcomes.flatMap(failuresOf), []);
 });
 
+test('no evaluation that is skipped would have changed a verdict', async () => {
+  const outcomes = await Array.fromAsync(smallSeeds(12), (seed) =>
+    play(seed, { endMs: END_MS, isCalm: true }),
+  );
+  assert.deepEqual(outcomes.flatMap(failuresOf), []);
+  assert.ok(outcomes.every(({ skipped }) => skipped.count > 0));
+});
+
 test('a loss of the monitor’s network that is too short to report makes no node down', async () => {
   assert.deepEqual(failuresOf(await play(129)), []);
 });

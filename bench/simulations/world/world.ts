@@ -8,7 +8,7 @@ import { Agenda } from './agenda.ts';
 import { createConnections } from './connection.ts';
 import { useVirtualTimers } from './timers.ts';
 import { createWatcher } from './watcher.ts';
-import type { Watcher } from './watcher.ts';
+import type { Watcher, WatcherOptions } from './watcher.ts';
 import { Network } from './network.ts';
 import { OBSERVER, startObserver } from './observer.ts';
 import { Process } from './process.ts';
@@ -75,7 +75,13 @@ export class World implements Disposable {
   readonly #running = new DisposableStack();
 
   /** @param observed gives each monitor an observer, and draws its troubles */
-  constructor(scenario: Scenario, random: Random, epoch: Ms, observed?: Random) {
+  constructor(
+    scenario: Scenario,
+    random: Random,
+    epoch: Ms,
+    observed?: Random,
+    monitorOf?: WatcherOptions['monitorOf'],
+  ) {
     const { agenda } = this;
     this.#running.use(useVirtualTimers(agenda));
     const next = (): number => random.next();
@@ -114,6 +120,7 @@ export class World implements Disposable {
           name,
           config: own,
           resolved,
+          monitorOf,
           agenda,
           epoch,
           random: next,

@@ -6,7 +6,7 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Adapter, Endpoint } from './adapter.ts';
 import { bodyOf } from './body.ts';
 import type { RepeatedBodies } from './repeated-bodies.ts';
-import { evaluateAll, listError } from './rules.ts';
+import { evaluateAll, listError, MAX_LISTED } from './rules.ts';
 import type { Rules, Scope } from './rules.ts';
 
 /** Outcomes with a constant error text, which can be part of the status. Other texts contain elapsed times. */
@@ -41,7 +41,8 @@ const readBody = (
 ): Read => {
   const body = bodyOf(endpoint?.parse ?? 'json', bytes, rules);
   if (body === null) return { error: 'unreadable', isDenied: false, fields: {} };
-  const error = listError(rules, body);
+  // Each entry takes at least a character and a separator.
+  const error = bytes.length > 2 * MAX_LISTED ? listError(rules, body) : null;
   if (error !== null) return { error, isDenied: true, fields: {} };
   const fields = evaluateAll(rules, body, node, known);
   if (bytes.length > MAX_TEXT_KIB * 1024 && hasLongText(fields))

@@ -44,6 +44,8 @@ export const createReadings = (
   };
   const inOrder = (from: Map<NodeId, Map<string, Reading>>, node: NodeId): Reading[] =>
     order.map((endpoint) => from.get(node)?.get(endpoint)).filter((reading) => reading !== undefined);
+  const expiryOf = (reading: Reading | undefined): Ms =>
+    reading === undefined ? -Infinity : reading.observedAt + (staleMs[reading.endpoint] ?? 0);
   return {
     /** @returns whether the reading is valid and current */
     take: (reading: Reading): boolean => {
@@ -80,7 +82,18 @@ export const createReadings = (
     },
     /** Readings that aren't stale, in endpoint order. */
     fresh: (node: NodeId, now: Ms): readonly Reading[] =>
-      inOrder(good, node).filter((reading) => now - reading.observedAt <= (staleMs[reading.endpoint] ?? 0)),
+      inOrder(good, node).filter((reading) => now <= expiryOf(reading)),
+    /** Whether the last reading of an endpoint is still current. */
+    isFresh: (node: NodeId, endpoint: string, now: Ms): boolean =>
+      now <= expiryOf(good.get(node)?.get(endpoint)),
+    /** When the first of the readings expires that were current at `since`, or have arrived later. */
+    freshUntil: (since: Ms): Ms => {
+      let first = Infinity;
+      for (const readings of good.values())
+        for (const reading of readings.values())
+          if (expiryOf(reading) >= since) first = Math.min(first, expiryOf(reading));
+      return first;
+    },
     nodes: (): readonly NodeId[] => [...good.keys()],
     /** Why a member can't be read, verbatim. An endpoint that it never had doesn't explain why its status is late. */
     error: (node: NodeId): string | null =>

@@ -51,7 +51,10 @@ export const stateBegan = ({ impacts, effect }: RankedFindings, facts: Facts): M
 /** Brings `workedAt` up to date. */
 export const lastWorkedAt = ({ before, clients, view, now, workedAt = -Infinity }: Facts): Ms => {
   if (view?.hasUnseenWrites === true || (before !== null && stopsWrites(effectOf(before)))) return now;
-  const write = clients?.write?.last;
-  const isWritten = view !== null && write?.outcome === 'ok' && write.isPartial !== true;
-  return isWritten ? Math.max(workedAt, now - (view.outlook.at - write.sentAt)) : workedAt;
+  const write = clients?.write?.recent.findLast(
+    ({ outcome, isPartial }) => outcome === 'ok' && isPartial !== true,
+  );
+  return view !== null && write !== undefined
+    ? Math.max(workedAt, now - (view.outlook.at - write.sentAt))
+    : workedAt;
 };

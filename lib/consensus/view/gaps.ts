@@ -36,20 +36,22 @@ export const createGaps = (adapter: Adapter | null) => {
     Object.entries(endpoints).some(([name, { optional, insteadOf }]) =>
       name === reads ? optional === true : insteadOf === reads,
     );
-  /** @param isDue whether the error counts even if the request has never worked */
-  const take = (spec: ProbeSpec, error: string | null, observedAt: Ms, isDue = false): void => {
+  /** @param isDue whether the error counts even if the request has never worked @returns whether it is or was failing */
+  const take = (spec: ProbeSpec, error: string | null, observedAt: Ms, isDue = false): boolean => {
     let entry = all.get(spec.key);
     if (entry === undefined) all.set(spec.key, (entry = { spec, hasWorked: false, failing: null }));
     entry.hasWorked ||= error === null;
     const counts = error !== null && (entry.hasWorked || isDue) && !mayFail(spec, error);
-    entry.failing = counts ? continued(entry.failing, { error, observedAt }) : null;
+    const before = entry.failing;
+    entry.failing = counts ? continued(before, { error, observedAt }) : null;
+    return counts || before !== null;
   };
   return {
     take,
     /** A write check that was sent has findings of its own. */
-    takeCheck: (spec: ProbeSpec, result: ClientResult, at: Ms): void =>
+    takeCheck: (spec: ProbeSpec, result: ClientResult, at: Ms): boolean =>
       take(spec, spec.endpoint === WRITE_ENDPOINT ? null : (result.error ?? null), at, isUnanswered(result)),
-    takeUnsent: (spec: ProbeSpec, at: Ms): void => take(spec, NOT_SENT, at, spec.target.kind === 'client'),
+    takeUnsent: (spec: ProbeSpec, at: Ms): boolean => take(spec, NOT_SENT, at, spec.target.kind === 'client'),
     /** Follows a new plan. A probe may leave it for a moment, so a member's successes are kept. */
     keep: (probes: ReadonlyMap<string, ProbeSpec>, nodes: ReadonlyMap<NodeId, unknown>): void => {
       for (const [key, entry] of all) {

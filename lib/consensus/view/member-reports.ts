@@ -15,7 +15,7 @@ import { claimOf, statementOf, text } from '../readings/statement.ts';
 import type { Statement } from '../readings/statement.ts';
 
 /** Everything that the members of a group have reported about themselves and each other. */
-export interface MemberReports {
+export interface MemberReports extends Pick<ReturnType<typeof createReadings>, 'isFresh' | 'freshUntil'> {
   /** Returns false if a later reading of the same endpoint has already been taken. */
   take(reading: Reading): boolean;
   /** The latest values from a member's endpoints. */
@@ -168,6 +168,8 @@ export const createMemberReports = (
       return true;
     },
     known: readings.known,
+    isFresh: readings.isFresh,
+    freshUntil: readings.freshUntil,
     fresh: (now, counts) => {
       eligible = eligibleStatements(
         readings.nodes().flatMap((node) => statementAt(node, now) ?? []),

@@ -37,7 +37,7 @@ const after = (changes: readonly Fields[], step = 10, error: string | null = nul
 
 test('a growing log and changing measures are routine, and a pause is noted once', () => {
   assert.equal(after([{}, {}]), 'routine,routine');
-  assert.equal(after([{}, {}], 0), 'pause,routine');
+  assert.equal(after([{}, {}], 0), 'measure,routine');
 });
 
 test('any other change is news, once', () => {
@@ -56,11 +56,11 @@ test('a member is news for as long as it is behind, slow or waiting to commit', 
   assert.equal(after([{ appliedIndex: 6000 }], 5000), 'news');
   assert.equal(after([{ syncMs: 300 }, { syncMs: 300 }], 0), 'news,news');
   for (const change of [{ pending: 1 }, { lastIndex: 101 }])
-    assert.equal(after([change, change, change], 0), 'pause,news,news', JSON.stringify(change));
+    assert.equal(after([change, change, change], 0), 'measure,news,news', JSON.stringify(change));
   assert.equal(after([calm(5), calm(6)], 0), 'news,routine', 'a restored log');
 });
 
 test('writes that are seen halfway, and are committed by the next reading, are no news', () => {
   const writes = [101, 102, 103].flatMap((index) => [{ ...calm(index - 1), lastIndex: index }, calm(index)]);
-  assert.equal(after(writes, 0), 'pause,routine,pause,routine,pause,routine');
+  assert.equal(after(writes, 0), 'measure,routine,measure,routine,measure,routine');
 });

@@ -73,8 +73,11 @@ const isWaiting = (before: Fields, now: Fields): boolean =>
 const hasQueue = ({ waiting: before }: Fields, { waiting: now }: Fields): boolean =>
   isWaits(before) && isWaits(now) && now.some(({ head }) => before.some((each) => each.head === head));
 
-/** What a reading means for the verdict on its cluster. A `pause` of the log is only worth noting the time of. */
-export type Novelty = 'routine' | 'pause' | 'news';
+/**
+ * What a reading means for the verdict on its cluster. With `news`, a member's state has changed. A `measure`, such as a pause
+ * of the log, is worth one evaluation.
+ */
+export type Novelty = 'routine' | 'measure' | 'news';
 
 /**
  * Tells the readings of one cluster that can't change its verdict: a member says what it said before, and keeps up with
@@ -104,9 +107,9 @@ export const createNovelty = (): ((
     if (isBehind || hasQueue(before.fields, fields) || isSlow(fields) || !Number.isSafeInteger(committed))
       return 'news';
     // A client that writes in step with our probes is seen halfway each time, and would keep the fast pace for good.
-    if (isWaiting(before.fields, fields)) return hasUncommitted(before.fields) ? 'news' : 'pause';
+    if (isWaiting(before.fields, fields)) return hasUncommitted(before.fields) ? 'news' : 'measure';
     if (Number.isNaN(index) || observedAt - grewAt < PAUSE_MS) return 'routine';
     grewAt = Infinity;
-    return 'pause';
+    return 'measure';
   };
 };

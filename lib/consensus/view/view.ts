@@ -110,7 +110,22 @@ export interface ViewOptions {
   readonly restored: ClusterStatus | null;
 }
 
-export interface ClusterSnapshot {
+/** What changes all the time in a healthy cluster. Times are by the wall clock. */
+export interface Measures {
+  readonly observedAt: Ms | null;
+  readonly commit: Commit | null;
+  readonly stalled: boolean;
+  readonly traffic: Traffic;
+  readonly members: readonly MemberIndexes[];
+  readonly peers: readonly PeerLiveness[];
+  readonly headings: Headings;
+  /** The cluster's replication groups; null: it has none, or none were reported yet. */
+  readonly groups: GroupsSummary | null;
+}
+
+export interface ClusterSnapshot extends Measures {
+  /** The same at a later time, as long as no member's state has changed. */
+  readonly measure: (now: Ms, wall: Ms) => Measures;
   readonly cluster: ClusterState;
   /** Whether the cluster has a quorum, and we know which members it needs. */
   readonly hasQuorum: boolean;
@@ -131,10 +146,6 @@ export interface ClusterSnapshot {
   /** How many voters have been read at least once. */
   readonly everRead: number;
   readonly evidence: IdentityEvidence;
-  readonly observedAt: Ms | null;
-  readonly commit: Commit | null;
-  readonly stalled: boolean;
-  readonly traffic: Traffic;
   /** How old the numbers in a member's response may be when it arrives. */
   readonly readingMs: Ms;
   /** The members whose disks are slow or stall, and those whose clients wait long. */
@@ -147,16 +158,13 @@ export interface ClusterSnapshot {
   readonly unmonitored: number;
   /** Alarms that members report. */
   readonly alarms: readonly string[];
-  readonly members: readonly MemberIndexes[];
-  readonly peers: readonly PeerLiveness[];
-  readonly headings: Headings;
-  /** The cluster's replication groups; null: it has none, or none were reported yet. */
-  readonly groups: GroupsSummary | null;
 }
 
 /** The view of one group: takes readings of its members and returns snapshots. Doesn't read the clock itself. */
 export interface ClusterView {
-  read(reading: Reading): void;
+  /** @returns whether it may change the verdict even if it says the same as the last one */
+  read(reading: Reading): boolean;
+  readonly freshUntil: MemberReports['freshUntil'];
   /** Takes what a client check has learned of a member's other clients. */
   readonly readTraffic: ReturnType<typeof createTraffic>['take'];
   /** The latest values from a member's endpoints. The rules of one endpoint may need those of another. */
@@ -307,6 +315,14 @@ const laterBy =
   <T extends { readonly observedAt: Ms | null }>(seen: T): T =>
     seen.observedAt === null ? seen : { ...seen, observedAt: seen.observedAt + ms };
 
+/** The part of an evaluation that its measures refer to. */
+interface Standing extends Pick<Parameters<typeof headingsOf>[0], 'members' | 'margin' | 'voters' | 'alive'> {
+  readonly leader: Leadership;
+  readonly ids: readonly NodeId[];
+  /** Whether a member is alive, and one of ours. */
+  readonly counts: (node: NodeId) => boolean;
+}
+
 export const createClusterView = (options: ViewOptions): ClusterView => {
   const { resolve, rule } = POLICIES[options.leadership];
   const tenure = createTenure(options.restored?.leader ?? null);
@@ -335,21 +351,55 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const ofOthers = (node: NodeId, now: Ms): readonly Statement[] =>
     reports.fresh(now, (id) => id !== node && membership.roster().voters.includes(id));
 
+  const measure = (
+    { ids, counts, ...standing }: Standing,
+    fresh: readonly Statement[],
+    now: Ms,
+    wall: Ms,
+  ): Measures => {
+    const shown = laterBy(wall - now);
+    const { commit, stalled } = numbers.commit(fresh, now);
+    const statedBy = new Map(fresh.map((statement) => [statement.node, statement]));
+    const members = numbers.of(ids, statedBy, standing.leader.node).map(shown);
+    const peers = numbers.peers(fresh, ids).map(shown);
+    const groups = currentGroups(replication?.summary() ?? null, now, options);
+    return {
+      ...shown({ observedAt: latestOf(fresh) }),
+      commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
+      stalled,
+      traffic: traffic.at(now, wall, counts),
+      groups: groups === null ? null : shown(groups),
+      members,
+      peers,
+      headings: headingsOf({
+        ...standing,
+        rule,
+        logUnit: options.logUnit,
+        lag: Math.max(0, ...members.map((member) => member.lag ?? 0)),
+        rttsMs: peers.flatMap((peer) => peer.rttMs ?? []),
+        fsyncsMs: members.flatMap((member) => member.performance?.fsyncP99Ms ?? []),
+      }),
+    };
+  };
+
   return {
     known: reports.known,
     listed: membership.listed,
     readTraffic: traffic.take,
+    freshUntil: reports.freshUntil,
     read: (raw) => {
       const reading = QUORUM[rule].isByView
         ? withAbsent(raw, options.members, reports.resolve)
         : QUORUM[rule].hasSentinels || QUORUM[rule].isSelfDeclared
           ? withOutsideMaster(raw, options.members, reports)
           : raw;
-      if (!reports.take(reading)) return;
-      for (const part of [numbers, syncs, stalls, requests, traffic]) part.take(reading);
+      const wasFresh = reports.isFresh(reading.node, reading.endpoint, reading.observedAt);
+      if (!reports.take(reading)) return false;
+      for (const part of [numbers, syncs, requests]) part.take(reading);
       replication?.take(reading);
       replicaSets?.take(reading);
       links.read(reading, reports.resolve);
+      return [stalls.take(reading), traffic.take(reading), !wasFresh].includes(true);
     },
     peersHear: (node, now, silentMs, refuses) =>
       (refuses !== true && unseen.goOnAt(node, now)) ||
@@ -361,7 +411,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     isRejected: reports.isRejected,
     acceptSize: unmonitoredVoters.accept,
     evaluate: (now, detected, wall = now) => {
-      const shown = laterBy(wall - now);
       const joining = joiningNow(reports, options, now);
       const liveness = (node: NodeId): NodeLiveness =>
         joining.has(node) ? { ...detected(node), state: 'recovering' } : detected(node);
@@ -421,8 +470,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const leading = tenure.follow(found, now, wall);
       const lastLeader = tenure.leader()?.node ?? null;
       if (options.logShowsClients === true) unseen.follow(lastLeader, fresh, now);
-      const { commit, stalled } = numbers.commit(fresh, now);
-      const indexes = numbers.of(ids, statedBy, found.node).map(shown);
       const members = ids.map((node): MemberStatus => ({
         ...memberStatus(node, statedBy.get(node), found, joining.has(node), rule),
         membership: membershipOf(roster, node, rule),
@@ -433,8 +480,26 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       const alarms = [...new Set(fresh.flatMap((statement) => statement.alarms))].sort();
       const unmonitored = Math.max(0, ...fresh.map(({ size }) => (size ?? 0) - ids.length));
       const leaderless = tenure.isLeaderlessFor(2 * options.electionTimeoutMs, now);
-      const peers = numbers.peers(fresh, ids).map(shown);
+      const counts = (node: NodeId): boolean => detected(node).state !== 'down' && !reports.isRejected(node);
+      const standing = {
+        ids,
+        members,
+        leader: found,
+        margin: quorum.margin,
+        voters: voters.length,
+        alive: quorum.alive.pessimistic,
+        counts,
+      };
+      const measures = measure(standing, fresh, now, wall);
       return {
+        ...measures,
+        measure: (later, laterWall) =>
+          measure(
+            standing,
+            reports.fresh(later, (node) => statedBy.has(node)),
+            later,
+            laterWall,
+          ),
         cluster: {
           id: options.id,
           name: options.name,
@@ -460,21 +525,13 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
           foreign: reports.foreign().filter(({ node }) => isAlive(node)),
           roster: membership.confirmed(),
         },
-        ...shown({ observedAt: latestOf(fresh) }),
-        commit: commit === null ? null : { ...commit, advancedAt: commit.advancedAt + wall - now },
-        stalled,
-        traffic: traffic.at(
-          now,
-          wall,
-          (node) => detected(node).state !== 'down' && !reports.isRejected(node),
-        ),
         readingMs: options.slowestMs ?? 0,
         slow: { disks: syncs.slow(now), stalls: stalls.slow(now), requests: requests.slow(now) },
         writes,
         outlook: {
           at: now,
           statedBy,
-          isStalled: stalled,
+          isStalled: measures.stalled,
           assumes: rules.assumes,
           marginWith: (...changes) => marginWith(quorumOf, input, ...changes),
           stoppedWriters: (takesPart) => stoppedWriters(quorum, input, takesPart),
@@ -483,21 +540,6 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
         leaderless,
         unmonitored,
         alarms,
-        groups: groups === null ? null : shown(groups),
-        members: indexes,
-        peers,
-        headings: headingsOf({
-          members,
-          leader: found,
-          margin: quorum.margin,
-          voters: voters.length,
-          rule,
-          alive: quorum.alive.pessimistic,
-          logUnit: options.logUnit,
-          lag: Math.max(0, ...indexes.map((member) => member.lag ?? 0)),
-          rttsMs: peers.flatMap((peer) => peer.rttMs ?? []),
-          fsyncsMs: indexes.flatMap((member) => member.performance?.fsyncP99Ms ?? []),
-        }),
       };
     },
   };

@@ -59,7 +59,6 @@ const setUp = () => {
     derivedMetrics,
     versions,
     schedule: createSchedule(registry.changed),
-    reports: { catchUp: () => undefined },
     stoppableIn: () => [],
     isReadProven: () => true,
     plannedLeaderOf: () => null,
@@ -84,6 +83,7 @@ const setUp = () => {
           body: Buffer.from(JSON.stringify(bodyOf(Number(probe.node.slice(1))))),
           status: 200,
         });
+    for (const group of registry.groups.values()) registry.changed.add(group);
     round(5000, true);
   };
   return {

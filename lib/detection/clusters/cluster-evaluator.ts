@@ -2,7 +2,6 @@ import { isCrashed } from '#lib/consensus/findings/safe-step.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import type { NodeLiveness } from '#lib/consensus/view/liveness.ts';
 import { message } from '#lib/messages/message.ts';
-import { effectOf, stopsWrites } from '#lib/model/clusters/finding.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';
 import type { Clues } from '#lib/model/evidence/clue.ts';
@@ -15,7 +14,6 @@ import { heardCounts } from '../series/series.ts';
 import { failingSince, silentSince } from '../nodes/monitored-node.ts';
 import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
 import { isUnreachable } from '../nodes/unreachable.ts';
-import type { MemberReports } from './member-reports.ts';
 import type { Schedule } from './schedule.ts';
 import { isReportDelayed, isSettling } from './settling.ts';
 
@@ -32,7 +30,6 @@ const followsLeader = ({ adapter, writeCheck }: Group['plan']): boolean =>
 
 interface ClusterEvaluatorOptions extends EvaluatorOptions {
   readonly schedule: Schedule<Group>;
-  readonly reports: Pick<MemberReports, 'catchUp'>;
   /** The failing members that a next step may stop. */
   readonly stoppableIn: (group: Group, at: Ms) => readonly NodeId[];
   /** Whether the read check has ever worked at a member. */
@@ -44,16 +41,13 @@ interface ClusterEvaluatorOptions extends EvaluatorOptions {
 
 /** Evaluates groups from member statements and node states, and emits what changed. */
 export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
-  const { schedule, reports, stoppableIn, isReadProven, plannedLeaderOf, reachedLimitOf, pods } = options;
+  const { schedule, stoppableIn, isReadProven, plannedLeaderOf, reachedLimitOf, pods } = options;
   const { output, failures, registry, health, isolation, derivedMetrics, versions, witnesses } = options;
   /** The member list and the missing members last published for each group. */
   const followed = new WeakMap<Group, { readonly listed: readonly MemberSeen[]; readonly missing: string }>();
 
   /** What `noteMeasures` last saw of a group. */
   const counted = new WeakMap<Group, string>();
-
-  /** Groups whose last evaluation ended with an error, so that their status may be outdated. */
-  const failed = new WeakSet<Group>();
 
   /** By cluster, while it is in trouble. */
   const clues = new Map<string, Clues>();
@@ -62,8 +56,9 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
   let hasBegun = false;
 
   /** The rest of the current round; null: it has ended. */
-  let due: Generator<Group, void> | null = null;
+  let due: ArrayIterator<Group> | null = null;
   let areProbesPostponed = false;
+  let isFullRound = false;
   const ownOutages = createOwnOutages(health);
 
   /** Which peers hear a member, and whether a write succeeds, may change without a status event. @returns whether they did */
@@ -159,10 +154,6 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
     output.emit(drafts);
     versions.touch(`c:${group.plan.id}`);
     follow(group);
-    // Time alone makes it an outage, which must not wait for the turn of a calm cluster.
-    const status = group.status();
-    if (status !== null && stopsWrites(effectOf(status)) && status.isOutage !== true)
-      schedule.unsettle(group, at.mono);
     const areMeasuresNew = noteMeasures(group);
     if (drafts.length === 0) {
       if (areMeasuresNew) derivedMetrics.writeGroup(group);
@@ -205,24 +196,14 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
       schedule.remove(group); // replaced by a group with other members
       return false;
     }
-    reports.catchUp(group);
     if (isPaused(group, at)) {
       // An observer's stalls aren't in our log.
       if (!isolation.holds()) group.clientChecks?.excuseBetween(at.mono - NOTICED_MS, at.mono);
-      versions.touch(`c:${group.plan.id}`); // after our restart, pages don't have its last status yet
+      // After our restart, pages don't have its last status yet.
+      if (isFullRound) versions.touch(`c:${group.plan.id}`);
       return false;
     }
     if (isSettling(health, group, output.projection().nodes, at) || !isReady(group, at)) return false;
-    // Nothing but the states of its members changes a healthy plain group, which may have thousands of them.
-    if (
-      !registry.changed.delete(group) &&
-      !failed.delete(group) &&
-      group.plan.adapter === null &&
-      group.status()?.level === 'healthy'
-    ) {
-      versions.touch(`c:${group.plan.id}`); // its most suspect member may be another one
-      return false;
-    }
     try {
       const wasPrimary = group.isPrimary();
       evaluate(group, at);
@@ -230,13 +211,19 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
         hasOtherLeader(group) || (group.plan.writeCheck !== undefined && group.isPrimary() !== wasPrimary)
       );
     } catch (cause) {
-      failed.add(group);
+      schedule.unsettle(group, at.mono);
       failures.note({ cluster: group.plan.id, node: null, cause }, at);
       return false;
+    } finally {
+      schedule.evaluated(group, at.mono);
     }
   };
 
   return {
+    /** Brings the numbers of a cluster up to date, which rest with its verdict. */
+    measure: (group: Group, at: Instant): void => {
+      if (schedule.isResting(group, at.mono) && !isPaused(group, at)) group.measure(at);
+    },
     takeClues: (cluster: string, found: Clues): void => {
       const group = registry.groups.get(cluster);
       const isNone = found.faults.length + found.changes.length === 0;
@@ -281,12 +268,12 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
      * @param isBehind whether first probes are postponed
      */
     begin: (at: Instant, isFull: boolean, isBehind = false): void => {
-      areProbesPostponed = isBehind;
+      [isFullRound, areProbesPostponed] = [isFull, isBehind];
       ownOutages.follow(at.mono, isBehind);
       due = null;
       if (!hasBegun && !registry.groups.values().every((group) => group.isReady(at.mono))) return;
       hasBegun = registry.groups.size > 0;
-      due = schedule.due(at.mono, isFull);
+      due = schedule.due(at.mono).values();
     },
     /**
      * Evaluates the next group of the round.

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { BUSY, HANGS, held, playCluster } from '../testdata/cluster.ts';
 
-test('a large fleet repeats a check that the gate holds back only at the fast pace, and one that was sent always', () => {
+test('a check that the gate holds back is repeated only at the fast pace, and one that was sent always', () => {
   const others = Array.from({ length: 209 }, (_, i) => ({
     name: `other${i}`,
     system: 'etcd',

@@ -14,16 +14,15 @@ import type { MonitoredNode } from '../nodes/monitored-node.ts';
 import type { NodeRegistry } from '../nodes/node-registry.ts';
 import type { Output } from '../output.ts';
 import { probeKey } from '../plan-endpoints.ts';
-import { createHeldStatuses } from './held-statuses.ts';
 import type { Pace, Schedule } from './schedule.ts';
 
 /** Reads what members report about themselves and their peers, and requests the probes that should follow. */
 export interface MemberReports {
   take(entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): void;
+  /** Schedules an evaluation, if what a cluster has just read calls for one. */
+  weigh(group: Group, at: Ms): void;
   /** A request had to wait for another one. */
   takeUnasked(spec: ProbeSpec, at: Ms): void;
-  /** Reads the responses of a cluster that were held back. Call it before its evaluation. */
-  catchUp(group: Group): void;
   /** The connection of a probe was closed, or somebody waits for its next result, even if that says nothing new. */
   hurry(spec: ProbeSpec | undefined, at: Ms): void;
   paceOf(cluster: string, at: Ms): Pace;
@@ -54,12 +53,6 @@ const hasSlowedReadFailed = ({ endpoint, calmMs }: ProbeSpec, answer: ProbeAnswe
 const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
   (rttMs ?? 0) > (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
 
-/** Whether a write was quick, or failed as the verdict already says. */
-const isExpectedWrite = (group: Group, { outcome, rttMs, awakeMs }: ProbeAnswer): boolean =>
-  outcome === 'ok'
-    ? (awakeMs ?? rttMs ?? 0) <= (group.plan.writeCheck?.slowMs ?? 0)
-    : group.clients()?.write?.failure != null;
-
 /** @param onOtherNeeds called when other endpoints of a member can be requested, or other members are to be monitored */
 export const createMemberReports = (
   output: Output,
@@ -69,11 +62,17 @@ export const createMemberReports = (
 ): MemberReports => {
   const lastRead = new Map<string, ProbeRecord>();
   const leaderChanges = new WeakMap<Group['memory'], number>();
-  const held = createHeldStatuses(schedule);
 
   const hurry: MemberReports['hurry'] = (spec, at) => {
     const group = groups.get(spec?.job ?? '');
     if (group !== undefined) schedule.hurry(group, at);
+  };
+
+  const weigh: MemberReports['weigh'] = (group, at) => {
+    const novelty = group.novelty();
+    if (novelty === 'news') changed.add(group);
+    else if (novelty === 'measure') schedule.expire(group, at);
+    else schedule.read(group, at);
   };
 
   /** A member that has passed a request on to a frozen leader may never answer it, although it serves new ones. */
@@ -99,29 +98,22 @@ export const createMemberReports = (
     const departed = group.memory.departures.departed();
     const isNews = group.read(spec, answer);
     const novelty = group.novelty();
-    held.learn(group, spec, answer, novelty === 'news');
     renewClientChecks(group);
     const wasCalm = schedule.isCalm(group, answer.monoAt);
     // Some statuses differ each time, but those have no calm interval.
     const isElecting = group.isElecting();
     if (isNews || isElecting || (novelty === 'news' && spec.calmMs !== undefined))
       schedule.hurry(group, answer.monoAt);
-    else if (novelty === 'news') schedule.unsettle(group, answer.monoAt);
-    // A thousand clusters make 200 writes a second, too many for an evaluation after each.
-    const canWait =
-      spec.endpoint !== WRITE_ENDPOINT ||
-      (isExpectedWrite(group, answer) && schedule.canWait(group, answer.monoAt));
-    if (novelty === 'routine' && canWait) schedule.read(group, answer.monoAt);
-    else changed.add(group);
+    weigh(group, answer.monoAt);
     // That a member which is down fails its clients needs no confirmation.
     const isExplained = entry.decision.state === 'down' && spec.endpoint !== WRITE_ENDPOINT;
-    // A check that the gate holds back only repeats its failure, which a large fleet has no time for.
-    const isRedundant = answer.hold !== undefined && schedule.canWait(group, answer.monoAt);
+    const isFast = !schedule.isCalm(group, answer.monoAt);
+    // A check that the gate holds back only repeats its failure.
+    const isRedundant = answer.hold !== undefined && !isFast;
     if (group.needsRepeat(spec) && !isExplained && !isRedundant) output.request(spec.key, REPEAT_MS);
     else if (hasSlowedReadFailed(spec, answer)) output.request(spec.key, CLIENT_CHECK.calmMs);
     const { statement, later } = group.endpoints;
     const statements = statement === null ? [] : [statement, ...later];
-    const isFast = !schedule.isCalm(group, answer.monoAt);
     // Members of a calm cluster are asked for rare things at different times, so the others may know the same news.
     const repeated = isNews ? statements : wasCalm && spec.reads !== null ? [spec.reads] : [];
     if (isFast)
@@ -153,26 +145,14 @@ export const createMemberReports = (
     return group.hasOtherNeeds(spec.node) || hasDeparted;
   };
 
-  const catchUp: MemberReports['catchUp'] = (group) => {
-    for (const { entry, spec, answer } of held.take(group))
-      if (read(group, entry, spec, answer)) onOtherNeeds();
-  };
-
   return {
-    catchUp,
     take: (entry, spec, answer) => {
       const group = spec.reads === null ? undefined : groups.get(spec.job);
-      const isStatus = group !== undefined && spec.reads === group.endpoints.statement;
-      const isHeld = isStatus && held.hold(group, entry, spec, answer);
-      if (!isHeld || spec.endpoint === 'liveness') entry.clock.answered(answer);
-      if (group !== undefined && !isHeld) {
-        if (isStatus) catchUp(group);
-        if (read(group, entry, spec, answer)) onOtherNeeds();
-      }
+      entry.clock.answered(answer);
+      if (group !== undefined && read(group, entry, spec, answer)) onOtherNeeds();
       if (spec.endpoint === 'liveness') {
         const before = spec.queue === undefined ? null : entry.runtime.last();
         if (hasTurned(before, answer) || isLate(before, answer)) hurry(spec, answer.monoAt);
-        if (answer.outcome !== 'ok') held.failed(entry, answer);
         return;
       }
       if (hasTurned(lastRead.get(spec.key), answer)) {
@@ -194,11 +174,13 @@ export const createMemberReports = (
     },
     takeUnasked: (spec, at) => {
       const group = groups.get(spec.job);
-      if (spec.reads !== null) group?.memory.gaps.takeUnsent(spec, at);
-      // A large fleet has no time for extra reads, but a slowed one may not be due again for hours.
-      const canWait = spec.calmMs !== undefined && group !== undefined && schedule.canWait(group, at);
+      if (group !== undefined && spec.reads !== null && group.memory.gaps.takeUnsent(spec, at))
+        schedule.expire(group, at);
+      // At the calm pace, a read waits for its next turn, unless it is slowed: then that may be hours away.
+      const canWait = spec.calmMs !== undefined && group !== undefined && schedule.isCalm(group, at);
       if (spec.target.kind === 'client' && !canWait) output.request(spec.key, REPEAT_MS);
     },
+    weigh,
     hurry,
     paceOf: (cluster, at) => {
       const group = groups.get(cluster);

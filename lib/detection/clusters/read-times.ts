@@ -11,11 +11,11 @@ export interface ReadTimes {
   /** The same, over a new connection. */
   readonly renewedAt: Ms;
   readonly failedAt: Ms;
-  /** The server has never had this endpoint. Absent: false. */
-  readonly isAbsent?: boolean;
+  /** The server has never had this endpoint. */
+  readonly isAbsent: boolean;
 }
 
-const NEVER: ReadTimes = { okAt: -Infinity, renewedAt: -Infinity, failedAt: -Infinity };
+const NEVER: ReadTimes = { okAt: -Infinity, renewedAt: -Infinity, failedAt: -Infinity, isAbsent: false };
 
 const withAnswer = (before: ReadTimes, { target }: ProbeSpec, answer: ProbeAnswer): ReadTimes => {
   const outcome = target.kind === 'client' ? resultOf(answer)?.outcome : answer.outcome;
@@ -23,10 +23,10 @@ const withAnswer = (before: ReadTimes, { target }: ProbeSpec, answer: ProbeAnswe
     return {
       ...before,
       failedAt: answer.monoAt,
-      isAbsent: before.okAt === -Infinity && (before.isAbsent === true || isAbsent(answer)),
+      isAbsent: before.okAt === -Infinity && (before.isAbsent || isAbsent(answer)),
     };
   const okAt = answer.monoAt - (answer.rttMs ?? 0);
-  return { failedAt: before.failedAt, okAt, renewedAt: answer.isRenewed === true ? okAt : before.renewedAt };
+  return { ...before, okAt, renewedAt: answer.isRenewed === true ? okAt : before.renewedAt, isAbsent: false };
 };
 
 /** Knows how old the results are that went into the last evaluation of each cluster. */
@@ -45,11 +45,12 @@ export const createReadTimes = (groups: ReadonlyMap<string, Group>) => {
       if (spec.reads === null && answer.outcome === 'ok') return;
       let known = all.get(spec.key);
       if (known === undefined)
-        all.set(spec.key, (known = { evaluated: NEVER, latest: NEVER, evaluatedAt: undefined }));
+        all.set(spec.key, (known = { evaluated: NEVER, latest: { ...NEVER }, evaluatedAt: undefined }));
       const evaluatedAt = evaluationOf(spec);
-      if (evaluatedAt !== known.evaluatedAt) known.evaluated = known.latest;
+      if (evaluatedAt !== known.evaluatedAt) known.evaluated = { ...known.latest };
       known.evaluatedAt = evaluatedAt;
-      known.latest = withAnswer(known.latest, spec, answer);
+      // In place, or thousands of objects a second would outlive a garbage collection.
+      Object.assign(known.latest, withAnswer(known.latest, spec, answer));
     },
     /** Forgets all other endpoints. */
     keep: (keys: ReadonlyMap<string, unknown>): void =>

@@ -3,48 +3,96 @@ import { test } from 'node:test';
 
 import { createSchedule } from './schedule.ts';
 
+/** Clusters that are read each second, and whose readings hold for three. All have come to rest. */
 const start = (count: number) => {
-  const clusters = Array.from({ length: count }, () => ({ times: [] as number[] }));
+  let now = 0;
+  const clusters = Array.from({ length: count }, () => ({
+    times: [] as number[],
+    readAt: 0,
+    isRead: true,
+    isTroubled: false,
+    restsUntil() {
+      const until = this.readAt + 3000;
+      return this.isTroubled ? null : (this.times.at(-1) ?? 0) >= until ? Infinity : until;
+    },
+  }));
   const changed = new Set(clusters);
   const schedule = createSchedule(changed);
-  let now = 0;
   const run = (ms: number): void => {
     for (const until = now + ms; now < until; now += 50) {
-      for (const cluster of clusters) schedule.read(cluster, now);
+      for (const cluster of now % 1000 === 0 ? clusters.filter(({ isRead }) => isRead) : []) {
+        cluster.readAt = now;
+        schedule.read(cluster, now);
+      }
       for (const cluster of schedule.due(now)) {
-        changed.delete(cluster);
         cluster.times.push(now);
+        schedule.evaluated(cluster, now);
       }
     }
   };
-  return { clusters, changed, schedule, run };
+  run(20_000);
+  for (const { times } of clusters) times.length = 0;
+  return { clusters, first: clusters[0] ?? assert.fail(), changed, schedule, run };
 };
 
-test('calm clusters are evaluated every two seconds, a thousand every ten, and a few in each tick', () => {
-  for (const [count, everyMs] of [
-    [200, 2000],
-    [1000, 10_000],
-  ] as const) {
+test('calm clusters are evaluated once a minute, however many there are', () => {
+  for (const count of [1, 1000]) {
     const { clusters, run } = start(count);
-    run(5 * everyMs);
-    // The first evaluations come closer together than later ones may.
-    const gaps = clusters.flatMap(({ times }) => times.slice(2).map((at, i) => at - (times[i + 1] ?? 0)));
-    assert.deepEqual([Math.min(...gaps), Math.max(...gaps) < everyMs + 500], [everyMs, true]);
-    const byTick = Map.groupBy(
-      clusters.flatMap(({ times }) => times),
-      (at) => at,
-    );
-    assert.ok(byTick.values().every(({ length }) => length <= 40));
+    run(120_000);
+    assert.deepEqual(new Set(clusters.map(({ times }) => times.join())), new Set(['75000,135000']));
   }
 });
 
-test('an evaluation holds until the next one is due, but not for long once there is news', () => {
-  const { clusters, changed, schedule, run } = start(1000);
-  const [first = assert.fail()] = clusters;
-  run(4000);
-  assert.deepEqual([schedule.holds(first, 10_000), schedule.holds(first, 11_000)], [true, false]);
+test('a cluster in trouble is evaluated each second', () => {
+  const { first, schedule, run } = start(1);
+  first.isTroubled = true;
+  schedule.expire(first, 20_000);
+  run(3000);
+  assert.deepEqual(first.times, [20_000, 21_000, 22_000]);
+});
+
+test('a reading that expires is news', () => {
+  const { first, run } = start(1);
+  first.isRead = false;
+  run(30_000);
+  assert.deepEqual([first.times[0], first.times.at(-1), first.times.length], [22_000, 37_000, 16]);
+});
+
+test('news comes first, and for 15 s every reading counts', () => {
+  const { clusters, first, changed, schedule, run } = start(3);
+  const last = clusters.at(-1) ?? assert.fail();
+  schedule.expire(first, 20_000);
+  changed.add(last);
+  assert.deepEqual(
+    schedule.due(20_000).map((each) => clusters.indexOf(each)),
+    [2, 0],
+  );
+  run(14_500);
+  schedule.read(last, 34_500);
+  run(1500);
+  schedule.read(last, 36_000);
+  run(10_000);
+  assert.deepEqual([first.times, last.times.slice(-3)], [[20_000], [34_000, 34_500, 35_500]]);
+});
+
+test('a result is current while it rests, but not for long once news waits', () => {
+  const { first, changed, schedule, run } = start(1);
+  run(30_000);
+  assert.ok(schedule.isCurrent(first, 50_000) && schedule.isResting(first, 50_000));
   changed.add(first);
-  assert.deepEqual([schedule.holds(first, 2000), schedule.holds(first, 3000)], [true, false]);
+  assert.ok(!schedule.isResting(first, 50_000));
+  schedule.due(50_000);
+  assert.deepEqual([schedule.isCurrent(first, 51_000), schedule.isCurrent(first, 52_000)], [true, false]);
+});
+
+test('those that a round doesn’t get to come first in the next one', () => {
+  const { clusters, first, schedule } = start(3);
+  for (const cluster of clusters) schedule.unsettle(cluster, 20_000);
+  schedule.evaluated(first, 20_000);
+  assert.deepEqual(
+    schedule.due(21_000).map((each) => clusters.indexOf(each)),
+    [1, 2, 0],
+  );
 });
 
 test('a hundred clusters at most have the fast pace, each until it has been calm for 15 s', () => {
@@ -54,39 +102,4 @@ test('a hundred clusters at most have the fast pace, each until it has been calm
   assert.deepEqual([fastAt(14_999), fastAt(15_000)], [100, 0]);
   schedule.hurry(clusters[299] ?? assert.fail(), 15_000);
   assert.equal(fastAt(15_000), 1);
-});
-
-test('news is evaluated in the next tick, and so are the readings that follow it', () => {
-  const { clusters, changed, schedule, run } = start(1000);
-  const last = clusters.at(-1);
-  assert.ok(last);
-  run(4000);
-  changed.add(last);
-  run(100);
-  schedule.unsettle(last, 4100);
-  run(100);
-  assert.deepEqual(last.times.slice(1), [4000, 4100, 4150]);
-});
-
-test('clusters that can’t be evaluated yet don’t keep the others waiting', () => {
-  const { schedule } = start(30);
-  assert.equal(new Set([...schedule.due(0), ...schedule.due(50)]).size, 30);
-});
-
-test('those that a round doesn’t get to come first in the next one', () => {
-  const { clusters, schedule } = start(30);
-  assert.equal(schedule.due(0).next().value, clusters[0]);
-  assert.equal(schedule.due(50).next().value, clusters[1]);
-});
-
-test('news waits unread only in a long queue, and not right after other news', () => {
-  const { clusters, changed, schedule } = start(200);
-  const [quiet = assert.fail(), unsettled = assert.fail()] = clusters;
-  changed.delete(quiet);
-  changed.delete(unsettled);
-  schedule.unsettle(unsettled, 0);
-  assert.deepEqual([schedule.enqueue(quiet, 0), schedule.enqueue(unsettled, 0)], [true, false]);
-  assert.ok(changed.has(quiet));
-  changed.clear();
-  assert.equal(schedule.enqueue(quiet, 0), false);
 });

@@ -119,9 +119,8 @@ export const createSeriesClusters = (
       }
       return whole;
     },
-    /** @returns the clusters of which something is new */
-    read: (readings: readonly SeriesReading[], now: Instant): Set<Group> => {
-      const changed = new Set<Group>();
+    /** @param onRead is called after each scrape that a cluster didn't have yet */
+    read: (readings: readonly SeriesReading[], now: Instant, onRead: (group: Group) => void): void => {
       for (const reading of readings) {
         const group = groups.get(ids.get(keyOf(reading)) ?? '');
         if (group === undefined) continue;
@@ -135,11 +134,10 @@ export const createSeriesClusters = (
           if (before === undefined) feed(group, instance, text, Math.min(oldest, at), now);
           if (before?.get(instance) === at + text) continue;
           feed(group, instance, text, at, now);
-          changed.add(group);
+          onRead(group);
         }
         fed.set(group, new Map(members.map(({ instance, at, text }) => [instance, at + text])));
       }
-      return changed;
     },
     save: (): Readonly<Record<string, string>> =>
       known.size === 0 ? {} : { [SAVED]: JSON.stringify([...known.values()]) },

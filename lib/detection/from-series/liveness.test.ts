@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { createGroup } from '#lib/consensus/group.ts';
+import { createGroup } from '#lib/consensus/create-group.ts';
 import type { Group } from '#lib/consensus/group.ts';
 
 import { createSeriesClusters } from './clusters.ts';
@@ -16,7 +16,7 @@ const stateOf = (source: string, text: string, downMs: number): string[] => {
   clusters.take(readings, { wall: 0, mono: 0 });
   for (const [id, plan] of clusters.addTo({ nodes: new Map(), clusters: new Map(), probes: [] }).clusters)
     groups.set(id, createGroup(plan, null, 0));
-  clusters.read(readings, { wall: 0, mono: 0 });
+  clusters.read(readings, { wall: 0, mono: 0 }, () => undefined);
   return [...groups.values()].map((group) => seriesLiveness(group, 'a', downMs, 5000).state);
 };
 

@@ -3,8 +3,6 @@ import type { Ms } from '#lib/model/time.ts';
 import type { MonitoredNode } from './monitored-node.ts';
 
 const NEVER = Number.NEGATIVE_INFINITY;
-/** In periods. A longer gap may be our own stall, which is only excused for a while. */
-const ABOUT = 1.2;
 
 /**
  * Which nodes a round must look at. Most of a large fleet is on time. Their times lie side by side here, because reading
@@ -25,10 +23,6 @@ export class DueNodes {
     for (const [index, entry] of nodes.entries()) entry.index = index;
   }
 
-  get size(): number {
-    return this.#nodes.length;
-  }
-
   /**
    * Leaves out a node that is up.
    * @param heardAt its last heartbeat, monotonic
@@ -41,20 +35,9 @@ export class DueNodes {
     this.#unchangedMs[index] = unchangedMs === 0 ? NEVER : unchangedMs;
   }
 
-  /** Whether a heartbeat at this time is about on time, and only a late one can change what is shown of its node. */
-  isSteady(index: number, at: Ms): boolean {
-    const sinceMs = at - (this.#heardAt[index] ?? NEVER);
-    return this.#unchangedMs[index] !== NEVER && sinceMs <= ABOUT * (this.#onTimeMs[index] ?? 0);
-  }
-
   /** Whether a node is known to be up with a φ of 0, so that nothing else of it has to be loaded. */
   isUnchanged({ index }: MonitoredNode, at: Ms): boolean {
     return at < (this.#heardAt[index] ?? NEVER) + (this.#unchangedMs[index] ?? NEVER);
-  }
-
-  /** Leaves a steady node out for as long again. */
-  heard(index: number, at: Ms): void {
-    this.#heardAt[index] = at;
   }
 
   /** Includes a node in the next round. */

@@ -7,7 +7,6 @@ import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import type { HeartbeatBacklog } from './heartbeat-backlog.ts';
 import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
 import type { JudgedNode } from '../live.ts';
 import type { NodeRuntime } from './node-runtime.ts';
@@ -21,9 +20,6 @@ export interface Written {
   /** The timestamp of their samples. */
   at: number;
 }
-
-/** Responses in the backlog are too fast to be compared with those of peers. */
-const NO_PEERS = (): null => null;
 
 /** A monitored node: its detector, and everything else that is tracked for it. */
 export class MonitoredNode {
@@ -42,10 +38,8 @@ export class MonitoredNode {
    */
   isCalm = false;
   evaluatedAt: Ms = -Infinity;
-  /** Its place in `DueNodes` and in the backlog. */
+  /** Its place in `DueNodes`. */
   index = 0;
-  /** Null: it processes each heartbeat at once. */
-  backlog: HeartbeatBacklog | null = null;
   /** φ as last shown to clients, in tenths. */
   shownPhi: number | null = null;
   /** The last heartbeat as last shown to clients; null: the silence was too short to be shown. */
@@ -66,13 +60,13 @@ export class MonitoredNode {
   resets = 0;
   clusters: JudgedNode['clusters'] = [];
   groups: readonly Group[] = [];
-  readonly #runtime: NodeRuntime;
-  readonly #vitals = new Vitals();
-  readonly #clock = new RemoteClock();
+  readonly runtime: NodeRuntime;
+  readonly vitals = new Vitals();
+  readonly clock = new RemoteClock();
 
   /** @param known the node's last known status */
   constructor(runtime: NodeRuntime, known: NodeStatus | null) {
-    this.#runtime = runtime;
+    this.runtime = runtime;
     this.isLocal = isLocal(runtime.plan.address ?? '');
     this.decision = {
       state: known?.state ?? 'unknown',
@@ -82,36 +76,6 @@ export class MonitoredNode {
       conditions: known?.conditions,
     };
     runtime.isMaintained = isMaintained(this.decision);
-  }
-
-  get runtime(): NodeRuntime {
-    this.catchUp();
-    return this.#runtime;
-  }
-
-  get vitals(): Vitals {
-    this.catchUp();
-    return this.#vitals;
-  }
-
-  get clock(): RemoteClock {
-    this.catchUp();
-    return this.#clock;
-  }
-
-  /** Processes the heartbeats in its backlog. */
-  catchUp(): void {
-    if (this.backlog === null) return;
-    const runtime = this.#runtime;
-    for (const answer of this.backlog.take(this.index)) {
-      this.resets = 0;
-      this.witnessedAt = null;
-      this.#clock.answered(answer);
-      runtime.record(answer);
-      runtime.conditions.slowness.responded(answer.monoAt, answer.rttMs ?? 0, NO_PEERS);
-      this.#vitals.heard(answer.monoAt, runtime.silenceMs(answer.monoAt));
-      runtime.heard(answer.monoAt, null, !this.withheld);
-    }
   }
 }
 

@@ -7,13 +7,11 @@ import { CLIENT_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
-import { MIN_SLOWER_MS } from '../conditions/slowness.ts';
 import type { DerivedMetrics } from '../derived-metrics.ts';
 import type { DueNodes } from './due-nodes.ts';
 import type { Failures } from './failures.ts';
 import type { Isolation } from './isolation.ts';
 import { SILENCE_STANDS_OUT_PHI } from '../live.ts';
-import type { Input } from '../machine.ts';
 import { withMaintenance } from './maintenance.ts';
 import type { Incarnation } from './node-runtime.ts';
 import { nodeTransition } from './node-transition.ts';
@@ -30,7 +28,6 @@ import { shutOutOf } from './shut-out.ts';
 import { isUnreadable, mayPushElsewhere } from './unreadable.ts';
 import type { Versions } from '../versions.ts';
 import type { Witnesses } from '../witnesses.ts';
-import { createTurns } from './turns.ts';
 import type { Decision } from '../suspicion/verdict.ts';
 import { elapsedSilenceMs, heardBeforeSilence } from './monitored-node.ts';
 import type { MonitoredNode } from './monitored-node.ts';
@@ -39,8 +36,6 @@ import type { MonitoredNode } from './monitored-node.ts';
 export interface NodeEvaluator {
   /** A liveness probe ended: with a heartbeat, or with evidence that the process may be gone. */
   probed(entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer, at: Instant): void;
-  /** Only notes a response if it is just another heartbeat of a steady node. @returns whether it is */
-  defer(input: Extract<Input, { kind: 'answer' }>): boolean;
   /** A node sent a heartbeat itself. */
   pushed(node: NodeId, heartbeat: ArrivedHeartbeat, at: Instant): void;
   /** The held connection of an endpoint closed between two probes. Requests a liveness probe immediately. */
@@ -162,21 +157,6 @@ const postpone = (due: DueNodes, entry: MonitoredNode): void => {
   else due.postpone(entry, heardAt, etaMs, isShown ? Math.min(etaMs, runtime.unsuspectedMs()) : 0);
 };
 
-const defer = (
-  { registry, health, isolation }: EvaluatorOptions,
-  { key, index = -1, answer }: Extract<Input, { kind: 'answer' }>,
-): boolean => {
-  if (!registry.deferral().takes(index)) return false;
-  if (answer.outcome !== 'ok' || answer.expiries !== undefined || incarnationOf(answer) !== null)
-    return false;
-  if ((answer.rttMs ?? 0) > MIN_SLOWER_MS || answer.isClosed === true) return false;
-  const node = registry.deferral().defer(index, answer);
-  if (node === null) return false;
-  isolation.heard(node, answer.monoAt);
-  health.heard({ liveness: key }, answer.monoAt);
-  return true;
-};
-
 /** The verdict on a node that an observer probes instead of us; null: we probe it. */
 const adopt = (
   { witnesses }: EvaluatorOptions,
@@ -231,7 +211,6 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   const { output, failures, registry, health, derivedMetrics, versions } = options;
   let lastHistory = 0;
   let evaluations = 0;
-  const turns = createTurns();
 
   const evaluate = (entry: MonitoredNode, now: Instant): void => {
     const at = now.mono;
@@ -291,6 +270,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
       output.emitNode('node.flag', 'info', id, message('node.incarnation', { node: name }), {
         incarnation: { ...now },
       });
+    if (restarted) for (const group of entry.groups) registry.changed.add(group);
     health.heard(entry.runtime.plan, heardAt);
     if (restarted || !entry.isCalm || entry.runtime.conditions.hasAny()) evaluate(entry, at);
     postpone(registry.due(), entry);
@@ -331,30 +311,25 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     if (isSilence && at - entry.seriesAt >= MIN_SERIES_INTERVAL_MS) derivedMetrics.writeNode(entry, at);
   };
 
-  const visit = (entry: MonitoredNode, now: Instant, isFullRound: boolean, isHistoryDue: boolean): void => {
+  const visit = (entry: MonitoredNode, now: Instant, isFull: boolean, isHistoryDue: boolean): void => {
     const at = now.mono;
     const { runtime } = entry;
     const silent = runtime.silenceMs(at);
     const isOnTime =
       runtime.plan.via === undefined && entry.decision.state === 'up' && (silent ?? 0) <= runtime.plan.etaMs;
-    const takesTurns = !isOnTime && runtime.plan.via === undefined && turns.areTaken();
-    const isFull = takesTurns ? turns.isOf(entry) : isFullRound;
     // A node that is down is evaluated as soon as it responds.
-    const isSettled =
-      isOnTime || takesTurns || (runtime.plan.via === undefined && entry.decision.state === 'down');
+    const isSettled = isOnTime || (runtime.plan.via === undefined && entry.decision.state === 'down');
     if (isSettled && !isFull && !isHistoryDue) return;
     const level = runtime.phi(at);
     keepHistory(entry, level, isHistoryDue);
     if (isSettled && !isFull) return;
     // Each refused probe evaluates a node that is down, and a whole zone may be down.
-    if (!isSettled || isOnTime || takesTurns || at - entry.evaluatedAt >= REEVALUATION_MS)
-      evaluate(entry, now);
+    if (!isSettled || isOnTime || at - entry.evaluatedAt >= REEVALUATION_MS) evaluate(entry, now);
     if (isFull) show(entry, level, at);
   };
 
   return {
     probed,
-    defer: (input) => defer(options, input),
     pushed: (node, heartbeat, at) => {
       const entry = registry.nodes.get(node);
       if (entry === undefined) return;
@@ -374,9 +349,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
         registry.historySteps.add(at.wall);
       }
       const due = registry.due();
-      const late = due.late(at.mono);
-      turns.begin(at.mono, late.length);
-      for (const entry of isFull || isHistoryDue ? due.changed(at.mono) : late) {
+      for (const entry of isFull || isHistoryDue ? due.changed(at.mono) : due.late(at.mono)) {
         try {
           if (isBehind && !isFull && !isHistoryDue && awaitsFirstProbe(entry)) continue;
           visit(entry, at, isFull, isHistoryDue);

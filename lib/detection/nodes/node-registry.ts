@@ -1,4 +1,4 @@
-import { createGroup } from '#lib/consensus/group.ts';
+import { createGroup } from '#lib/consensus/create-group.ts';
 import type { Group } from '#lib/consensus/group.ts';
 import { nameIn } from '#lib/consensus/history/renames.ts';
 import type { Projection } from '#lib/events/projection.ts';
@@ -12,7 +12,6 @@ import type { Instant } from '#lib/model/time.ts';
 import { probeKey } from '../plan-endpoints.ts';
 import type { DerivedMetrics } from '../derived-metrics.ts';
 import type { DetectionConfig } from '../monitor-config.ts';
-import { Deferral } from './deferral.ts';
 import { DueNodes } from './due-nodes.ts';
 import { NodeRuntime } from './node-runtime.ts';
 import type { Output } from '../output.ts';
@@ -35,7 +34,6 @@ export interface NodeRegistry {
   /** When the nodes got their last points of φ. */
   readonly historySteps: TraceSteps;
   due(): DueNodes;
-  deferral(): Deferral;
   /** A probe and its node, by the key of the probe. A canary has no node. */
   probed(key: string, index?: number): Probed | undefined;
   /** The nodes on a host. */
@@ -94,7 +92,6 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
   let dependents: readonly Group[] = [];
   let byHost: ReadonlyMap<string, readonly MonitoredNode[]> = new Map();
   let due = new DueNodes([]);
-  let deferral = new Deferral([], due);
   let inPlanOrder: readonly Probed[] = [];
   let byProbe: ReadonlyMap<string, Probed> = new Map();
   let detection: DetectionConfig | null = null;
@@ -186,7 +183,6 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
     changed,
     historySteps,
     due: () => due,
-    deferral: () => deferral,
     probed: (key, index = 0) => {
       const probed = inPlanOrder[index];
       return probed?.spec.key === key ? probed : byProbe.get(key);
@@ -241,12 +237,9 @@ export const createNodeRegistry = (options: NodeRegistryOptions): NodeRegistry =
         entry.groups = groupsOf.get(id)?.map(({ group }) => group) ?? [];
         entry.clusters = [];
         entry.isCalm = false;
-        entry.catchUp(); // before it gets another index
-        entry.backlog = null;
       }
       due = new DueNodes([...nodes.values()]);
       inPlanOrder = plan.probes.map((spec) => ({ spec, entry: nodes.get(spec.node) }));
-      deferral = new Deferral(inPlanOrder, due);
       const relayed = (plan.relayed ?? []).map((spec) => ({ spec, entry: nodes.get(spec.node) }));
       byProbe = new Map([...inPlanOrder, ...relayed].map((probed) => [probed.spec.key, probed]));
       byHost = Map.groupBy(nodes.values(), ({ runtime }) => runtime.plan.host);

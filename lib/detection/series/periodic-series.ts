@@ -17,8 +17,14 @@ const MIN_NODES = 50;
 const MIN_GROUPS = 10;
 const MAX_CALLS = 100;
 
-/** Writes the series of all nodes and groups every 15 seconds, even if nothing about them has changed. */
-export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output'>) => {
+/**
+ * Writes the series of all nodes and groups every 15 seconds, even if nothing about them has changed.
+ * @param measure brings the numbers of a group up to date
+ */
+export const createPeriodicSeries = (
+  options: Omit<EvaluatorOptions, 'output'>,
+  measure: (group: Group, at: Instant) => void,
+) => {
   const { failures, registry, health, isolation, derivedMetrics } = options;
   const delayAt = createDelays(options);
   let wroteAt = -Infinity; // write the first series immediately: rules need them
@@ -59,6 +65,7 @@ export const createPeriodicSeries = (options: Omit<EvaluatorOptions, 'output'>) 
         Math.max(MIN_GROUPS, Math.ceil(registry.groups.size / MAX_CALLS)),
       ))
         try {
+          measure(group, at);
           derivedMetrics.writeGroup(group);
         } catch (cause) {
           failures.note({ cluster, node: null, cause }, at);

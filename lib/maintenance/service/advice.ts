@@ -37,7 +37,7 @@ export const createAdvice = (
   hasPast: () => boolean,
   reread: Reread,
 ): Advice => {
-  const confirm = createConfirmation(state, reread);
+  const confirm = createConfirmation(state, reread, (clusters) => step({ kind: 'asked', clusters }));
   return guarded<Advice>(
     {
       okToStop: async (selection, maintained, askedAgoMs = 0) => {

@@ -24,7 +24,10 @@ const KINDS = [
 ] as const;
 
 /** Whether the members that take writes would tell if those waited. */
-export const seesClients = ({ traffic: { telling }, leader }: ClusterSnapshot): boolean =>
+export const seesClients = ({
+  traffic: { telling },
+  leader,
+}: Pick<ClusterSnapshot, 'traffic' | 'leader'>): boolean =>
   leader.node === null ? telling.length > 0 : telling.includes(leader.node);
 
 export const basisOf = (

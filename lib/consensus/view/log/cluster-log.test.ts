@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { createGroup } from '#lib/consensus/group.ts';
+import { createGroup } from '#lib/consensus/create-group.ts';
 import { loadConfig } from '#lib/settings/load.ts';
 import { planOf } from '#lib/detection/plan.ts';
 import { isMinor } from '#lib/diagnosis/incident-events.ts';

@@ -45,15 +45,17 @@ const STALLS = { windowMs: 300_000, stepMs: 30_000 } as const;
 export const createStalls = () => {
   const members = new Map<NodeId, { past: { at: Ms; syncs: Histogram }[]; stalledAt: Ms }>();
   return {
-    take: ({ node, observedAt: at, fields }: Reading): void => {
+    /** @returns whether this one has */
+    take: ({ node, observedAt: at, fields }: Reading): boolean => {
       const syncs = asHistogram(fields.fsync);
-      if (syncs === null) return;
+      if (syncs === null) return false;
       const past = (members.get(node)?.past ?? []).filter(
         (each) => at - each.at <= STALLS.windowMs + STALLS.stepMs && each.syncs.count <= syncs.count,
       );
       if (at - (past.at(-1)?.at ?? -Infinity) >= STALLS.stepMs) past.push({ at, syncs });
       const seconds = quantileOf(growthOf(past[0]?.syncs ?? syncs, syncs), 0.99) ?? 0;
       members.set(node, { past, stalledAt: seconds > STALL_SECONDS ? at : -Infinity });
+      return seconds > STALL_SECONDS;
     },
     slow: (now: Ms): NodeId[] =>
       [...members].flatMap(([node, { stalledAt }]) => (now - stalledAt < STALLS.windowMs ? node : [])).sort(),

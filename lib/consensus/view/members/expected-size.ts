@@ -8,6 +8,8 @@ import type { Ms } from '#lib/model/time.ts';
 export const STILL_LISTED_MS: Ms = 1500;
 /** After this long it had failed, even if no list could be read meanwhile. */
 const LONG_GONE_MS: Ms = 15_000;
+/** A change is evaluated within this time. */
+const NOTICED_MS: Ms = 500;
 /** How long a system may take to remove a voter that has come back as another member. */
 const REPLACED_MS: Ms = 120_000;
 
@@ -18,8 +20,14 @@ export const createAttendance = () => {
   /** When a member came back with another id, as it does without its files. */
   const replacedAt = new Map<NodeId, Ms>();
   const excused = new Set<NodeId>();
+  let notedAt: Ms = -Infinity;
   return {
     note: (working: readonly NodeId[], fresh: readonly Statement[], now: Ms): void => {
+      // The last evaluation may be long ago, but it has held until just now.
+      const heldAt = Math.max(notedAt, now - NOTICED_MS);
+      for (const [node, { workedAt }] of seen)
+        if (workedAt === notedAt) seen.set(node, { workedAt: heldAt, listedAt: heldAt });
+      notedAt = now;
       for (const node of working) {
         seen.set(node, { workedAt: now, listedAt: now });
         excused.delete(node);

@@ -24,6 +24,8 @@ export interface OwnReport {
   readonly refusesClients: boolean;
   /** Its own count of the members, and ours; null: they agree. */
   readonly miscount: { readonly counted: number; readonly seen: number } | null;
+  /** Something else has yet to last long enough. */
+  readonly isWaiting?: true;
 }
 
 /** Every election and every restart passes through some states. */
@@ -91,7 +93,7 @@ export const createOwnReports = () => {
       ? stated.role === 'candidate' && fields.databaseState == null
       : stated.role === 'follower' && stated.leader === node;
     const miscount = miscountOf(view, fields);
-    return {
+    const report: OwnReport = {
       node,
       // They share one wait, because a member that starts again and again stays in none of them for long.
       states: states.filter(
@@ -105,6 +107,7 @@ export const createOwnReports = () => {
       refusesClients: at - refusedAt < REFUSING_MS,
       miscount: miscount !== null && hasLasted('miscount', MISCOUNT_MS) ? miscount : null,
     };
+    return since.size === 0 ? report : { ...report, isWaiting: true };
   };
 
   return (nodes: readonly NodeId[], view: ClusterSnapshot, known: (node: NodeId) => Fields): OwnReport[] => {

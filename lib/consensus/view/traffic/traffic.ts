@@ -82,12 +82,13 @@ export const createTraffic = (staleMs: Readonly<Record<string, Ms>>) => {
     return own;
   };
   return {
+    /** @returns whether clients of this member wait or fail */
     take: ({
       node,
       endpoint,
       observedAt: at,
       fields,
-    }: Pick<Reading, 'node' | 'endpoint' | 'observedAt' | 'fields'>): void => {
+    }: Pick<Reading, 'node' | 'endpoint' | 'observedAt' | 'fields'>): boolean => {
       const { begun, done, failed, rolledBack, pending, waiting: waits } = fields;
       if (waits != null || pending != null) toldAt.set(node, at);
       if (done != null)
@@ -98,13 +99,15 @@ export const createTraffic = (staleMs: Readonly<Record<string, Ms>>) => {
           failed: numberOf(failed),
           rolledBack: numberOf(rolledBack),
         });
-      if (!isWaits(waits)) return;
+      const isFailing = counters.get(node)?.failures(at) != null;
+      if (!isWaits(waits)) return isFailing;
       const key = `${node} ${endpoint}`;
       const before = waiting.get(key)?.queues ?? [];
       const queues =
         waits.length + before.length === 0 ? [] : nextQueues(before, waits, at, countersOf(node).wasSteadyAt);
       if (queues.length === 0) waiting.delete(key);
       else waiting.set(key, { node, endpoint, readAt: at, queues });
+      return isFailing || queues.length > 0;
     },
     /**
      * @param now monotonic

@@ -1,0 +1,34 @@
+import type { Group } from '#lib/consensus/group.ts';
+import type { Instant, Ms } from '#lib/model/time.ts';
+
+import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
+
+/** Members aren't read more often. */
+const ROUND_MS: Ms = 1000;
+/** Open pages get the numbers of a hundred clusters a second, which leaves most of the thread to the probes. */
+const EACH_MS: Ms = 10;
+
+/**
+ * Renews the numbers of clusters in turn, while somebody reads them.
+ * @param measure brings those of one up to date
+ */
+export const createShownNumbers = (
+  { registry, versions }: Pick<EvaluatorOptions, 'registry' | 'versions'>,
+  measure: (group: Group, at: Instant) => void,
+) => {
+  let rest = registry.groups.values();
+  let renewedAt: Ms = -Infinity;
+  return {
+    renew: (at: Instant): void => {
+      const { size } = registry.groups;
+      const owed = Math.min(size, Math.floor((at.mono - renewedAt) / Math.max(EACH_MS, ROUND_MS / size)));
+      if (owed > 0) renewedAt = at.mono;
+      for (let count = 0; count < owed; count += 1) {
+        const group = rest.next().value ?? (rest = registry.groups.values()).next().value;
+        if (group === undefined) return;
+        measure(group, at);
+        versions.touch(`c:${group.plan.id}`);
+      }
+    },
+  };
+};

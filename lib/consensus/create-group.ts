@@ -117,7 +117,7 @@ export const createGroup = (
   let clients: ClientEvidence | null = null;
   let repeated: string | null = null;
   const logins = createRefusedLogins(adapter, view.known);
-  const noveltyOf = createNovelty();
+  const noveltyOf = createNovelty(adapter.measures);
   let novelty: Novelty = 'news';
   /** @param isNotable whether a part that follows these readings over time may come to a conclusion */
   const weigh = ({ key }: ProbeSpec, reading: Parameters<typeof noveltyOf>[1], isNotable: boolean): void => {

@@ -10,3 +10,10 @@ test('no request can hide for more than 15 s that a member hangs', () => {
   );
   assert.deepEqual(patient, []);
 });
+
+test('each measure of a system is one of its fields', () => {
+  const unknown = SYSTEMS.flatMap(({ id, fields, measures = [] }) =>
+    measures.flatMap((name) => (Object.values(fields).some((rules) => name in rules) ? [] : `${id} ${name}`)),
+  );
+  assert.deepEqual(unknown, []);
+});

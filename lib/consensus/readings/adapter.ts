@@ -55,6 +55,8 @@ export interface Adapter<Own extends string = never> {
    * the first endpoint that has a role or term; any other field comes from the first endpoint that has it.
    */
   readonly fields: Readonly<Record<string, Rules<Own>>>;
+  /** Its own fields that change all the time in a healthy cluster. Any other change has the cluster evaluated. */
+  readonly measures?: readonly string[];
   readonly termKind: Term['kind'];
   readonly leadership: LeadershipPolicy;
   /** The alarms that members report while another one is in maintenance. */

@@ -40,6 +40,16 @@ test('a growing log and changing measures are routine, and a pause is noted once
   assert.equal(after([{}, {}], 0), 'measure,routine');
 });
 
+test('so are a system’s own measures, and the positions of peers that keep up', () => {
+  const peersAt = (...indexes: number[]) =>
+    indexes.map((index) => ({ peers: [{ ...peer(true, 1)[0], index: String(index) }] }) as Fields);
+  assert.equal(after(peersAt(120, 130, 130, 130)), 'routine,routine,routine,news');
+  const noveltyOf = createNovelty(['sent']);
+  const read = (fields: object) => noveltyOf('a', { error: null, fields: { ...fields }, observedAt: 0 });
+  read({ sent: 1, mode: 1 });
+  assert.deepEqual([read({ sent: 2, mode: 1 }), read({ sent: 2, mode: 2 })], ['routine', 'news']);
+});
+
 test('any other change is news, once', () => {
   for (const change of [
     { term: 2 },

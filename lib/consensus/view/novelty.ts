@@ -8,7 +8,7 @@ import { isSlow } from './log/latencies.ts';
 import { LAG_LIMIT } from './log/member-numbers.ts';
 
 /** These change all the time in a healthy cluster. A change of any other field is news. */
-const MEASURES: ReadonlySet<string> = new Set([
+const MEASURES = [
   'commitIndex',
   'appliedIndex',
   'firstIndex',
@@ -29,7 +29,13 @@ const MEASURES: ReadonlySet<string> = new Set([
   'machineUptimeMs',
   'longestPauseMs',
   'limits',
-] satisfies FieldName[]);
+  'history',
+  'writtenAt',
+  'requiredIndex',
+] satisfies FieldName[];
+const NONE: readonly string[] = [];
+/** By the measures of a system, which all its clusters share. */
+const measuresWith = new WeakMap<readonly string[], ReadonlySet<string>>();
 /** A log that hasn't grown for this long may have stalled. */
 const PAUSE_MS: Ms = 600;
 
@@ -39,20 +45,19 @@ const isSame = (before: FieldValue | undefined, now: FieldValue | undefined): bo
   if (!Array.isArray(before) || !Array.isArray(now)) return isEqual(before, now);
   if (before.length !== now.length) return false;
   return isPeers(before) && isPeers(now)
-    ? now.every(
-        ({ id, up, index }, i) => before[i]?.id === id && before[i].up === up && before[i].index === index,
-      )
+    ? now.every(({ id, up }, i) => before[i]?.id === id && before[i].up === up)
     : now.every((item, i) => isEqual(item, before[i]));
 };
 
 const saysTheSame = (
   before: Readonly<Record<string, FieldValue>>,
   now: Readonly<Record<string, FieldValue>>,
+  measures: ReadonlySet<string>,
 ): boolean => {
   for (const name in now)
     if (
       before[name] !== now[name] &&
-      !MEASURES.has(name) &&
+      !measures.has(name) &&
       !name.startsWith('quorate_') &&
       !isSame(before[name], now[name])
     )
@@ -82,13 +87,14 @@ export type Novelty = 'routine' | 'measure' | 'news';
 /**
  * Tells the readings of one cluster that can't change its verdict: a member says what it said before, and keeps up with
  * the log. Whatever is in doubt is news.
+ * @param own the measures of its system
  */
-export const createNovelty = (): ((
-  key: string,
-  reading: Pick<Reading, 'error' | 'fields' | 'observedAt'>,
-) => Novelty) => {
+export const createNovelty = (
+  own: readonly string[] = NONE,
+): ((key: string, reading: Pick<Reading, 'error' | 'fields' | 'observedAt'>) => Novelty) => {
   /** By probe: its last reading, and what the cluster had committed by then. */
   const last = new Map<string, { error: string | null; fields: Fields; committed: number }>();
+  const measures = measuresWith.getOrInsertComputed(own, () => new Set([...MEASURES, ...own]));
   let committed = 0;
   let grewAt: Ms = Infinity;
   return (key, { error, fields, observedAt }) => {
@@ -101,9 +107,13 @@ export const createNovelty = (): ((
       grewAt = observedAt;
     }
     last.set(key, { error, fields, committed });
-    if (before?.error !== error || hasShrunk || !saysTheSame(before.fields, fields)) return 'news';
-    const applied = indexOf(fields.appliedIndex ?? fields.commitIndex);
-    const isBehind = applied < before.committed || committed - applied > LAG_LIMIT;
+    if (before?.error !== error || hasShrunk || !saysTheSame(before.fields, fields, measures)) return 'news';
+    const trails = (applied: FieldValue | undefined): boolean =>
+      indexOf(applied) < before.committed || committed - indexOf(applied) > LAG_LIMIT;
+    // Some members' positions are known only through the leader.
+    const isBehind =
+      trails(fields.appliedIndex ?? fields.commitIndex) ||
+      (isPeers(fields.peers) && fields.peers.some((peer) => trails(peer.index)));
     if (isBehind || hasQueue(before.fields, fields) || isSlow(fields) || !Number.isSafeInteger(committed))
       return 'news';
     // A client that writes in step with our probes is seen halfway each time, and would keep the fast pace for good.

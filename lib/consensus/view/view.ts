@@ -25,6 +25,7 @@ import { createTenure } from './leader/tenure.ts';
 import { createLinkMemory } from './links.ts';
 import { correctLiveness } from './liveness.ts';
 import type { NodeLiveness } from './liveness.ts';
+import { standsOut } from './log/beside-leader.ts';
 import { createLatencies, createStalls } from './log/latencies.ts';
 import { createMemberNumbers } from './log/member-numbers.ts';
 import type { MemberIndexes, PeerLiveness } from './log/member-numbers.ts';
@@ -399,7 +400,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       replication?.take(reading);
       replicaSets?.take(reading);
       links.read(reading, reports.resolve);
-      return [stalls.take(reading), traffic.take(reading), !wasFresh].includes(true);
+      const leader = tenure.leader()?.node ?? reading.node;
+      const isOdd =
+        leader !== reading.node &&
+        standsOut(reports.known(reading.node), reports.known(leader), options.statesBeside);
+      return [stalls.take(reading), traffic.take(reading), !wasFresh, isOdd].includes(true);
     },
     peersHear: (node, now, silentMs, refuses) =>
       (refuses !== true && unseen.goOnAt(node, now)) ||

@@ -9,7 +9,7 @@ import { hostOf } from '#lib/model/targets/host-port.ts';
 import { LAG_BYTES, LOG_BYTES } from '../key-charts.ts';
 import { ACTIVITY_CHARTS, SLOTS } from '../postgresql/charts.ts';
 import { managedInspections } from '../postgresql/inspections.ts';
-import { standbyRules, statesBeside } from '../postgresql/standby.ts';
+import { STANDBY_MEASURES, standbyRules, statesBeside } from '../postgresql/standby.ts';
 import type { StandbyField } from '../postgresql/standby.ts';
 import { DEFAULT_PORT, timelineOf } from '../postgresql/status.ts';
 import type { System } from '../system.ts';
@@ -192,6 +192,7 @@ export const cloudnativepg: System = {
     replication: 'kubectl cnpg status',
     election: 'kubectl cnpg status',
   },
+  measures: STANDBY_MEASURES,
   termKind: 'timeline',
   logUnit: 'byte',
   leadership: 'operator',

@@ -62,6 +62,7 @@ export const consul: System = {
     // A server gives that name to those that it doesn't know by gossip.
     configuration: configurationRules({ json: 'Node', map: { '(unknown)': null } }),
   },
+  measures: ['lastContactMs'],
   termKind: 'term',
   leadership: 'named',
   electionTimeoutMs: ELECTION_TIMEOUT_MS,

@@ -68,6 +68,7 @@ export const nomad: System<'raftServers'> = {
     peers: peersRules,
     scheduler: { states: { table: SCHEDULER_STATES } },
   },
+  measures: ['lastContactMs'],
   termKind: 'term',
   leadership: 'named',
   electionTimeoutMs: ELECTION_TIMEOUT_MS,

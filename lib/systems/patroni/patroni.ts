@@ -249,6 +249,7 @@ export const patroni: System = {
   },
   inspections,
   commands: { requests: 'patronictl list', replication: 'patronictl list', election: 'patronictl list' },
+  measures: ['storeContact', 'storeContactAt'],
   termKind: 'timeline',
   logUnit: 'byte',
   indexPerTerm: true,

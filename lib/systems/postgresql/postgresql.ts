@@ -11,7 +11,7 @@ import { trafficRules } from '../waiting.ts';
 import { ACTIVITY_CHARTS, SLOTS, UNARCHIVED } from './charts.ts';
 import { inspections } from './inspections.ts';
 import { KUBERNETES } from './kubernetes.ts';
-import { standbyRules, statesBeside, writesBeside } from './standby.ts';
+import { STANDBY_MEASURES, standbyRules, statesBeside, writesBeside } from './standby.ts';
 import type { StandbyField } from './standby.ts';
 import { STATES } from './states.ts';
 
@@ -134,6 +134,7 @@ export const postgresql: System = {
     election: 'SELECT pg_is_in_recovery()',
   },
   isProbedAtClientPort: true,
+  measures: STANDBY_MEASURES,
   termKind: 'timeline',
   logUnit: 'byte',
   leadership: 'primary',

@@ -54,6 +54,13 @@ export type StandbyField =
   | 'notedIndex'
   | 'earlierIndex';
 
+export const STANDBY_MEASURES: readonly StandbyField[] = [
+  'stillSince',
+  'period',
+  'notedIndex',
+  'earlierIndex',
+];
+
 const numberOf = (field: unknown): number | null => (field == null ? null : Number(field));
 
 /**

@@ -14,7 +14,7 @@ import { AS_CLUSTER } from './kubernetes.ts';
 import { limits } from './limits.ts';
 import { login } from './login.ts';
 import { persistence, SAVING, saving } from './persistence.ts';
-import { REJECTED } from './redis.ts';
+import { MEASURES, REJECTED } from './redis.ts';
 import { rules } from './rules.ts';
 import { CLUSTER_STATES } from './states.ts';
 import { VERSION, version } from './version.ts';
@@ -115,6 +115,7 @@ export const redisCluster: System = {
   liveness: 'status',
   fields: { status, setting, saving, version },
   groups: 'shard',
+  measures: [...MEASURES, 'lines'],
   termKind: 'epoch',
   leadership: 'none',
   electionTimeoutMs: 2000,

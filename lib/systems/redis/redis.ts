@@ -131,6 +131,12 @@ const appointment: Rules<'masterFlags'> = {
   },
 };
 
+/** What `INFO` counts. */
+export const MEASURES: readonly string[] = [
+  ...['offset', 'changes', 'keys', 'keyCounts', 'allKeys', 'expiringKeys', 'evictedKeys'],
+  ...['offsetHeld', 'changesHeld', 'keysHeld', 'usedMemory', 'freeableMemory', 'clients'],
+];
+
 /** Redis 6.2 and later, or Valkey, alone or with Sentinel. Each sentinel lists all servers and the other sentinels. */
 export const redis: System = {
   id: 'redis',
@@ -189,6 +195,7 @@ export const redis: System = {
   isProbedAtClientPort: true,
   liveness: 'info',
   fields: { info, sentinel: appointment, setting, saving, version },
+  measures: MEASURES,
   termKind: 'epoch',
   logUnit: 'byte',
   indexPerTerm: true,

@@ -221,6 +221,7 @@ export const zookeeper: System = {
     monitor: numbers,
     mntr: numbers,
   },
+  measures: ['sent', 'connections', 'syncs', 'syncedMs', 'indexAtPoll'],
   termKind: 'epoch',
   leadership: 'newest-term',
   electionTimeoutMs: 1000,

@@ -10,6 +10,9 @@ const lacksChanges = (own: Fields, other: Fields): boolean => {
   return lead('revision') > Math.max(0, lead('appliedIndex'));
 };
 
+/** Whether the data of two members differs by more than their positions explain. */
+export const haveOtherData = (a: Fields, b: Fields): boolean => lacksChanges(a, b) || lacksChanges(b, a);
+
 /**
  * Compares the data of a member with that of the others. The higher revision isn't the better one, so only a majority
  * that agrees can put a member in the wrong.
@@ -21,8 +24,7 @@ export const divergenceOf = (
   node: NodeId,
 ): 'diverged' | 'disputed' | null => {
   if (known(node).revision == null) return null;
-  const differ = (a: NodeId, b: NodeId): boolean =>
-    lacksChanges(known(a), known(b)) || lacksChanges(known(b), known(a));
+  const differ = (a: NodeId, b: NodeId): boolean => haveOtherData(known(a), known(b));
   const stated = [...outlook.statedBy.keys()].filter((each) => known(each).revision != null);
   const rivals = stated.filter((other) => differ(node, other));
   if (rivals.length === 0) return null;

@@ -58,6 +58,14 @@ const LAG_LIMIT_MS = 10_000;
 /** An idle MongoDB writes after twenty seconds at the latest, and for a moment only its primary has that entry. */
 export const LAST_WRITE_MS: Ms = 21_000;
 
+/** How much older a member's last write is than the leader's; null: they don't tell. */
+export const writeLagOf = ({ writtenAt: applied }: Fields, { writtenAt: written }: Fields): Ms | null =>
+  typeof applied === 'number' && typeof written === 'number' ? Math.max(0, written - applied) : null;
+
+/** Whether a member is further behind than the leader's own limit for taking over. */
+export const isBelowRequired = ({ lastIndex, appliedIndex }: Fields, { requiredIndex }: Fields): boolean =>
+  Math.max(Number(lastIndex ?? 0), Number(appliedIndex ?? Infinity)) < Number(requiredIndex ?? 0);
+
 /** Null while the member only knows the start of an earlier term. */
 const termStartOf = (known: Fields, term: Term | null): string | null => {
   const ended = integer(known.endedTerm);
@@ -93,11 +101,8 @@ export const createMemberNumbers = (
     const known = reports.known(node);
     const lag = stated === undefined ? null : progress.lag(stated);
     const lagMs = stated === undefined ? null : progress.lagMs(stated);
-    const [applied, written] = [known.writtenAt, leader === null ? null : reports.known(leader).writtenAt];
     const writeLagMs =
-      stated !== undefined && typeof applied === 'number' && typeof written === 'number'
-        ? Math.max(0, written - applied)
-        : null;
+      stated === undefined || leader === null ? null : writeLagOf(known, reports.known(leader));
     return {
       node,
       aliases: reports.aliasesOf(node),

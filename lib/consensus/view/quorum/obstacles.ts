@@ -6,7 +6,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import type { ClientEvidence } from '../clients/client-checks.ts';
 import { divergenceOf } from '../log/divergence.ts';
-import { LAST_WRITE_MS } from '../log/member-numbers.ts';
+import { isBelowRequired, LAST_WRITE_MS } from '../log/member-numbers.ts';
 import { isSetAside } from '../members/set-aside.ts';
 import type { ClusterSnapshot } from '../view.ts';
 import { seemsCutOff, withCutOff } from './reach.ts';
@@ -55,11 +55,9 @@ const reportedObstacle = (view: ClusterSnapshot, known: Known, node: NodeId): Me
 
 /** Whether the system's own limit on lag keeps a member from taking over. */
 const lacksRequiredIndex = ({ members, leader }: ClusterSnapshot, known: Known, node: NodeId): boolean => {
-  const { lastIndex, appliedIndex } = known(node);
   // What a leader has required still holds after it has failed.
   const leaders = leader.node === null ? members.map((each) => each.node) : [leader.node];
-  const position = Math.max(Number(lastIndex ?? 0), Number(appliedIndex ?? Infinity));
-  return leaders.some((each) => position < Number(known(each).requiredIndex ?? 0));
+  return leaders.some((each) => isBelowRequired(known(node), known(each)));
 };
 
 const isBehind = ({ members, readingMs }: ClusterSnapshot, node: NodeId): boolean => {

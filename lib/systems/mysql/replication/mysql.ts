@@ -116,6 +116,7 @@ export const mysql: System = {
     election: 'SHOW REPLICA STATUS',
   },
   isProbedAtClientPort: true,
+  measures: ['origins', 'clients'],
   termKind: 'epoch',
   leadership: 'primary',
   listsNeighbors: true,

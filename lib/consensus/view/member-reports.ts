@@ -42,7 +42,8 @@ interface Said {
   readonly leader: string | null;
   readonly term: Term | null;
   readonly isRepeated: boolean;
-  readonly at: Ms;
+  /** The same report again only renews it. */
+  at: Ms;
   readonly role: FieldValue | undefined;
   readonly roleSince: Ms;
 }
@@ -163,8 +164,16 @@ export const createMemberReports = (
       const isRepeated =
         before !== undefined && before.leader === claim.leader && sameTerm(before.term, claim.term);
       const { observedAt: at } = reading;
-      const roleSince = before !== undefined && before.role === fields.role ? before.roleSince : at;
-      said.set(node, { ...claim, role: fields.role, isRepeated, at, roleSince });
+      const hasRole = before !== undefined && before.role === fields.role;
+      if (hasRole && isRepeated && before.isRepeated) before.at = at;
+      else
+        said.set(node, {
+          ...claim,
+          role: fields.role,
+          isRepeated,
+          at,
+          roleSince: hasRole ? before.roleSince : at,
+        });
       return true;
     },
     known: readings.known,

@@ -93,7 +93,7 @@ export interface Usage {
 }
 
 /** What a server uses in the next seconds. */
-export const usageOf = async (peer: Peer, seconds: number): Promise<Usage> => {
+export const usageOf = async (peer: Pick<Peer, 'pid'>, seconds: number): Promise<Usage> => {
   const readings: number[] = [];
   using _ = setInterval(() => readings.push(memoryOf(peer)), 1000);
   return { percent: 100 * (await shareOfCore(peer, seconds * 1000)), memory: median(readings) };

@@ -63,6 +63,12 @@ export const SPEED: Proofs = {
     needs: 'root, openssl',
     takes: '[cut [SECONDS] | size]',
   },
+  small: {
+    run: script('speed/small.ts'),
+    does: 'the memory for 60 checks and an open page, by thread',
+    needs: 'Chromium',
+    takes: '[--seconds N] [--against CHECKOUT]',
+  },
   timeline: {
     run: script('speed/timeline.ts'),
     does: 'the Overview’s timeline after 5,000 replaced pods',

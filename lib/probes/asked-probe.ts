@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { isAsked, unasked } from '#lib/model/targets/withheld-credentials.ts';
@@ -9,7 +10,7 @@ import { following } from './probe-result.ts';
 import type { Prober } from './probe-result.ts';
 
 /** The endpoints that have asked for credentials. Probers come and go, and a proxy may log each refusal. */
-const asking = new LRUCache<string, true>({ max: 10_000 });
+const asking = new LRUCache<string, true>(atMost(10_000));
 
 export const hasAsked = (url: string, { authorization }: Access): boolean =>
   asking.has(`${url} ${authorization}`);

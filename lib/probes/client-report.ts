@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import { CLIENT_CHECK, CLIENT_REPORT_MS } from '#lib/model/targets/client-check.ts';
 import type { ClientReport, ClientResult } from '#lib/model/targets/client-check.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -21,7 +22,7 @@ interface Asked {
 }
 
 /** By cluster and server. */
-const asked = new LRUCache<string, Asked>({ max: 10_000 });
+const asked = new LRUCache<string, Asked>(atMost(10_000));
 
 /** A busy server is late now and then, and that is when its limits matter. */
 const pauseAfter = (failures: number): Ms =>

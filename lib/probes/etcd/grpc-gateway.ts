@@ -2,6 +2,7 @@ import { unescape } from 'node:querystring';
 
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { framed, unframed } from '../grpc-messages.ts';
@@ -59,7 +60,7 @@ export const NOT_GRPC = 415;
 const RETRY_MS: Ms = 30_000;
 
 /** What each address has answered in since its process started, or when gRPC last failed there. */
-const spoken = new LRUCache<string, 'http' | 'grpc' | Ms>({ max: 10_000 });
+const spoken = new LRUCache<string, 'http' | 'grpc' | Ms>(atMost(10_000));
 
 /** Remembers which protocol the client port of one member speaks. */
 export const portAt = (host: string, port: number) => {

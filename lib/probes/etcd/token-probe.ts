@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
@@ -25,12 +26,12 @@ const RETRY_MS: Ms = 5000;
 type Login = { readonly token: string } | { readonly error: string; readonly isRejected: boolean };
 
 /** The last login at each member, which its endpoints share. */
-const logins = new LRUCache<string, { readonly result: Promise<Login>; token: string | null; retryAt: Ms }>({
-  max: 2000,
-});
+const logins = new LRUCache<string, { readonly result: Promise<Login>; token: string | null; retryAt: Ms }>(
+  atMost(2000),
+);
 
 /** What each endpoint last asked for, by URL. A proxy may protect only some of them. */
-const wantedAt = new LRUCache<string, Credential>({ max: 10_000 });
+const wantedAt = new LRUCache<string, Credential>(atMost(10_000));
 
 const textOf = ({ body }: ProbeAnswer): string => Buffer.from(body ?? []).toString();
 

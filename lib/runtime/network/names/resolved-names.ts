@@ -2,10 +2,12 @@ import type { LookupAddress } from 'node:dns';
 
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
+
 /** By address family and name. */
-const answers = new LRUCache<string, { readonly name: string; readonly addresses: readonly string[] }>({
-  max: 50_000,
-});
+const answers = new LRUCache<string, { readonly name: string; readonly addresses: readonly string[] }>(
+  atMost(50_000),
+);
 let byName: Map<string, readonly string[]> | null = null;
 
 /** Remembers a successful lookup. */

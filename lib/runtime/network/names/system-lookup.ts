@@ -3,6 +3,7 @@ import type { LookupAddress } from 'node:dns';
 import { LRUCache } from 'lru-cache';
 import pLimit from 'p-limit';
 
+import { atMost } from '#lib/model/at-most.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { within } from './outcomes.ts';
@@ -18,7 +19,7 @@ const MAX_NAMES = 50_000;
  * failed take turns, and a name whose lookup is delayed keeps its last result meanwhile.
  */
 export const createSystemLookup = (lookUp: LookUp) => {
-  const last = new LRUCache<string, LookupAddress[]>({ maxSize: MAX_NAMES, sizeCalculation: () => 1 });
+  const last = new LRUCache<string, LookupAddress[]>(atMost(MAX_NAMES));
   const running = new Map<string, Promise<LookupAddress[]>>();
   const inTurn = pLimit(1);
   return {

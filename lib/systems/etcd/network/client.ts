@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import { credentialsOf } from '#lib/consensus/readings/login.ts';
 import { ClientError, LoginRefused, readError, statusError } from '#lib/probes/client-attempt.ts';
 import type { Attempt, ClientRequest } from '#lib/probes/client-attempt.ts';
@@ -10,7 +11,7 @@ import { requestGateway } from './gateway.ts';
 import type { GatewayResponse } from './gateway.ts';
 
 /** The header that was last asked for, by member and credentials. Each login costs etcd a password hash. */
-const headers = new LRUCache<string, string>({ max: 2000 });
+const headers = new LRUCache<string, string>(atMost(2000));
 
 const errorOf = ({ status, text }: { readonly status: number; readonly text: string }): ClientError => {
   const reason = etcdReasonIn(text);

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import type { Access, SaslMechanism } from '#lib/model/targets/access.ts';
 import type { Clock, Ms } from '#lib/model/time.ts';
 
@@ -78,7 +79,7 @@ export class Mechanisms {
   }
 }
 
-const known = new LRUCache<string, Mechanisms>({ max: 2000 });
+const known = new LRUCache<string, Mechanisms>(atMost(2000));
 
 /** All probes and checks of a listener share what they have learned. */
 export const mechanismsAt = (place: KafkaPlace): Mechanisms => {

@@ -1,5 +1,7 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
+
 import { originsOf } from '../group-status.ts';
 import type { MysqlConnection } from './connection.ts';
 
@@ -8,7 +10,7 @@ type Rows = Awaited<ReturnType<MysqlConnection['rows']>>;
 const VIEW_UUID = "SHOW GLOBAL VARIABLES LIKE 'group_replication_view_change_uuid'";
 
 /** By group. A member that fails leaves the list, but the transactions from before it founded the group stay. */
-const ownUuids = new LRUCache<string, Set<string>>({ max: 2000 });
+const ownUuids = new LRUCache<string, Set<string>>(atMost(2000));
 
 /**
  * Whether a server has transactions from outside of its group, as a standby does. Needs no privileges.

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
+import { atMost } from '#lib/model/at-most.ts';
 import { codeOf } from '#lib/model/code-of.ts';
 import type { Ms } from '#lib/model/time.ts';
 import type { ClientRequest } from '#lib/probes/client-attempt.ts';
@@ -20,7 +21,7 @@ SELECT count(*) FROM pg_catalog.generate_series(1, 4000)`;
 /** PostgreSQL may log each temporary file, so only one write in this time makes one, as long as writes succeed. */
 const ALLOCATE_EVERY_MS: Ms = 60_000;
 /** When a write last made that file, by database. A write that fails removes the entry. */
-const allocations = new LRUCache<string, Ms>({ max: 2000 });
+const allocations = new LRUCache<string, Ms>(atMost(2000));
 
 /** Updates the only row of a table, which it creates the first time. */
 export const write: ClientRequest = async (attempt) => {

@@ -1,6 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
 
+import { atMost } from '#lib/model/at-most.ts';
 import { hasPassword } from '#lib/model/targets/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -15,7 +16,7 @@ const LookupSchema = z.object({ data: z.object({ renewable: z.boolean().default(
 const RenewalSchema = z.object({ auth: z.object({ lease_duration: z.number() }) });
 
 /** When each token is due, on the monotonic clock. The checks of all members share it. */
-const dueAt = new LRUCache<string, Ms>({ max: 2000 });
+const dueAt = new LRUCache<string, Ms>(atMost(2000));
 
 export const hasToken = (access: Access): boolean => access.authorization !== null && !hasPassword(access);
 

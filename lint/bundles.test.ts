@@ -41,7 +41,7 @@ const UNWANTED: Readonly<Record<string, readonly string[]>> = {
 /** The names that are the package, folder or path of one of the files. */
 const among = (files: readonly string[], names: readonly string[]): string[] =>
   names.filter((name) =>
-    files.some((file) => `${file.replace(/.*node_modules\//, '')}/`.startsWith(`${name}/`)),
+    files.some((file) => `${file.replace(/.*node_modules\/|^deferred:/, '')}/`.startsWith(`${name}/`)),
   );
 
 test('a thread starts with only its own code', async () => {
@@ -64,7 +64,8 @@ test('a thread starts with only its own code', async () => {
     assert.ok(sources.includes('lib/runtime/rpc.ts'), entry);
     assert.deepEqual(among(sources, [...LAZY, 'zod/v4/locales/de.js', ...unwanted]), [], entry);
     // One such character doubles the memory for the text of a file. esbuild escapes them, except in patterns.
-    const wide = [...loaded].flatMap((file) => texts.get(file)?.match(/[\u0100-\uffff].{0,30}/g) ?? []);
+    const scripts = [...loaded].filter((file) => file.endsWith('.js'));
+    const wide = scripts.flatMap((file) => texts.get(file)?.match(/[\u0100-\uffff].{0,30}/g) ?? []);
     assert.deepEqual(wide, [], entry);
   }
 });

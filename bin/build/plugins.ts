@@ -31,3 +31,25 @@ export const usedPartsOfNode: Plugin = {
     }));
   },
 };
+
+/**
+ * Loads a library when one of its named exports is first read, as `import defer` would. esbuild reads the export of a
+ * CommonJS module at each use, so a module with a getter for each stands in for the library.
+ * @param files for each library, what a bundle passes to `require`
+ */
+export const deferredLibraries = (files: ReadonlyMap<string, string>): Plugin => ({
+  name: 'deferred-libraries',
+  setup: (build) => {
+    build.onResolve({ filter: /./, namespace: 'deferred' }, ({ path }) => ({ path, external: true }));
+    build.onResolve({ filter: /^[^.#]/ }, ({ path, kind }) =>
+      kind === 'import-statement' && files.has(path)
+        ? { path, namespace: 'deferred', sideEffects: false }
+        : null,
+    );
+    build.onLoad({ filter: /./, namespace: 'deferred' }, async ({ path }) => ({
+      contents: `let library;
+        for (const name of ${JSON.stringify(Object.keys(await import(path)))})
+          Object.defineProperty(exports, name, { get: () => (library ??= require('${files.get(path)}'))[name], enumerable: true });`,
+    }));
+  },
+});

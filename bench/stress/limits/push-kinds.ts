@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { fromJson, toBinary } from '@bufbuild/protobuf';
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 
-import { METRICS_DATA } from '#lib/metrics/otlp/descriptor.ts';
+import { metricsData } from '#lib/metrics/otlp/descriptor.ts';
 import { encodeWriteRequest } from '#lib/metrics/remote-write/encode-request.ts';
 import { encodeOtlpProtobuf } from '#lib/traces/otlp/encode-protobuf.ts';
 import { otlpJson } from '#lib/traces/otlp/encode.ts';
@@ -136,7 +136,7 @@ export const PUSH_KINDS: readonly PushKind[] = [
   {
     name: 'OTLP metrics, protobuf',
     path: '/v1/metrics',
-    body: (count) => toBinary(METRICS_DATA, fromJson(METRICS_DATA, metrics(count))),
+    body: (count) => toBinary(metricsData(), fromJson(metricsData(), metrics(count))),
     isProtobuf,
   },
 ];

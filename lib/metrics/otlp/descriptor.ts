@@ -13,5 +13,8 @@ const messageNamed = (name: string): DescMessage => {
   return message;
 };
 
-/** Has the same fields as the request of the OTLP metrics service. */
-export const METRICS_DATA = messageNamed('opentelemetry.proto.metrics.v1.MetricsData');
+let known: DescMessage | undefined;
+
+/** Has the same fields as the request of the OTLP metrics service. Its first use loads the library. */
+export const metricsData = (): DescMessage =>
+  (known ??= messageNamed('opentelemetry.proto.metrics.v1.MetricsData'));

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { create, toBinary } from '@bufbuild/protobuf';
 import * as fc from 'fast-check';
 
-import { METRICS_DATA } from './descriptor.ts';
+import { metricsData } from './descriptor.ts';
 import { decodeOtlpRequest } from './request.ts';
 
 const decodeJson = (...metrics: unknown[]) =>
@@ -58,7 +58,7 @@ test('an invalid metric or data point is counted, and the others are read', () =
 });
 
 test('damaged bytes are an error or another request', async () => {
-  const whole = toBinary(METRICS_DATA, create(METRICS_DATA));
+  const whole = toBinary(metricsData(), create(metricsData()));
   assert.deepEqual(decodeOtlpRequest(whole, 'protobuf'), { resourceMetrics: [] });
   await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), fc.constantFrom('protobuf', 'json'), (bytes, format) => {

@@ -1,7 +1,7 @@
 import { fromBinary, toJson } from '@bufbuild/protobuf';
 import { z } from 'zod';
 
-import { METRICS_DATA } from './descriptor.ts';
+import { metricsData } from './descriptor.ts';
 
 /** Numbers of the JSON encoding: 64-bit integers are texts, and so are `NaN` and `Infinity`. */
 const number = z.union([z.number(), z.string()]).transform(Number);
@@ -175,7 +175,7 @@ export const decodeOtlpRequest = (body: Uint8Array, format: 'protobuf' | 'json')
   const sent =
     format === 'json'
       ? parseJson(body)
-      : toJson(METRICS_DATA, fromBinary(METRICS_DATA, body), { enumAsInteger: true });
+      : toJson(metricsData(), fromBinary(metricsData(), body), { enumAsInteger: true });
   const whole = request.safeParse(sent);
   if (whole.success) return whole.data;
   const invalid = removeInvalid(sent, whole.error.issues);

@@ -1,5 +1,5 @@
 import { create, createFileRegistry, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { DescMessage, MessageInitShape } from '@bufbuild/protobuf';
 import {
   FieldDescriptorProto_Label as Label,
   FieldDescriptorProto_Type as Type,
@@ -17,13 +17,13 @@ interface Scalars {
 }
 
 const TYPES = {
-  bool: Type.BOOL,
-  int32: Type.INT32,
-  int64: Type.INT64,
-  fixed64: Type.FIXED64,
-  string: Type.STRING,
-  bytes: Type.BYTES,
-};
+  bool: 'BOOL',
+  int32: 'INT32',
+  int64: 'INT64',
+  fixed64: 'FIXED64',
+  string: 'STRING',
+  bytes: 'BYTES',
+} as const;
 
 /** The fields of a message by their names. */
 interface Schema {
@@ -53,7 +53,7 @@ const descriptorsOf = (name: string, schema: Schema): MessageInitShape<typeof De
       number,
       label: label === 'repeated' ? Label.REPEATED : Label.OPTIONAL,
       ...(typeof type === 'string'
-        ? { type: TYPES[type] }
+        ? { type: Type[TYPES[type]] }
         : { type: Type.MESSAGE, typeName: `.${name}_${field}` }),
     })),
   },
@@ -62,13 +62,19 @@ const descriptorsOf = (name: string, schema: Schema): MessageInitShape<typeof De
   ),
 ];
 
-/** Encodes and decodes a protobuf message by its schema, without generated code. Too slow for remote write and OTLP. */
-export const codecOf = <const S extends Schema>(name: string, schema: S): Codec<S> => {
+const messageOf = (name: string, schema: Schema): DescMessage => {
   const file = [{ name, messageType: descriptorsOf(name, schema) }];
   const descriptor = createFileRegistry(create(FileDescriptorSetSchema, { file })).getMessage(name);
   if (descriptor === undefined) throw new Error(`there is no message ${name}`);
+  return descriptor;
+};
+
+/** Encodes and decodes a protobuf message by its schema, without generated code. Too slow for remote write and OTLP. */
+export const codecOf = <const S extends Schema>(name: string, schema: S): Codec<S> => {
+  let known: DescMessage | undefined;
+  const descriptor = (): DescMessage => (known ??= messageOf(name, schema)); // not sooner: it loads the library
   return {
-    encode: (message) => toBinary(descriptor, create(descriptor, message)),
-    decode: (bytes) => fromBinary(descriptor, bytes) as Message<S>, // the descriptor was made from `S`
+    encode: (message) => toBinary(descriptor(), create(descriptor(), message)),
+    decode: (bytes) => fromBinary(descriptor(), bytes) as Message<S>, // the descriptor was made from `S`
   };
 };

@@ -14,7 +14,7 @@ const PATH = /^\/loki\/api\/v1\/tail\/?(?:\?|$)/;
 /** A client that reads more slowly than lines arrive is disconnected. */
 const MAX_WAITING_BYTES = 1024 * 1024;
 /** Clients send nothing but the end. */
-const server = new WebSocketServer({ noServer: true, maxPayload: 1024 });
+const MAX_MESSAGE_BYTES = 1024;
 
 const TailSchema = z.object({ streams: z.array(z.unknown()) });
 const FoundSchema = z.object({
@@ -75,6 +75,7 @@ const accept = async (
     return;
   }
   const { body } = events;
+  const server = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE_BYTES });
   server.handleUpgrade(incoming, connection, head, (socket) => {
     socket.on('error', () => socket.terminate());
     const pass = async (): Promise<void> => {

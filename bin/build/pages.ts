@@ -3,6 +3,7 @@ import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:f
 import path from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 
+import { buildSync } from 'esbuild';
 import next from 'next/package.json' with { type: 'json' };
 
 import { DIST, ROOT } from '#lib/runtime/installation.ts';
@@ -33,6 +34,26 @@ const isUsed = (file: string): boolean => {
   return !UNUSED.some((pattern) => pattern.test(name));
 };
 
+/** The server keeps the text of its code in memory, with two bytes a character if a file has one beyond Latin-1. */
+const shortenNext = (): void => {
+  buildSync({
+    absWorkingDir: DIST,
+    entryPoints: globSync(
+      'node_modules/next/dist/{{lib,server,shared}/**/*,compiled/next-server/app-page-turbo.runtime.prod}.js',
+      { cwd: DIST },
+    ),
+    outbase: '.',
+    outdir: '.',
+    allowOverwrite: true,
+    platform: 'node',
+    tsconfigRaw: {},
+    minifyWhitespace: true,
+    minifySyntax: true,
+    legalComments: 'none', // see `notices.ts`
+    logLevel: 'error',
+  });
+};
+
 /** For `bin/compressed-scripts.ts`. */
 const compressScripts = (): void => {
   const [from, to] = [path.join(DIST, '.next/static/chunks'), path.join(DIST, 'scripts')];
@@ -55,5 +76,6 @@ export const buildPages = (basePath: string): void => {
       dereference: true,
       filter: isUsed,
     });
+  shortenNext();
   compressScripts();
 };

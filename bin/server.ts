@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { flushCompileCache } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 
 import { respondToApi, respondToTail } from '#lib/engine/api/listener.ts';
@@ -43,6 +44,7 @@ const loadPages = async (): Promise<Handler> => {
     httpServer: dev ? server : createServer(),
   });
   await app.prepare();
+  flushCompileCache();
   await setTimeout(0);
   return dev ? app.getRequestHandler() : withAnonymousLimits(app.getRequestHandler());
 };
@@ -78,6 +80,7 @@ console.info(
   `Quorate ${VERSION} is starting (commit ${builtCommit()}, Node.js ${process.versions.node}, process ${process.pid})`,
 );
 prepareWorkers();
+flushCompileCache(); // as each thread does
 const { server, isTls } = await Promise.try(() =>
   createWebServer(process.env.QUORATE_WEB_CONFIG, respond, (request) => dev || isTail(request)),
 ).catch((cause: unknown) => fail(`--web.config.file: ${messageOf(cause)}`));

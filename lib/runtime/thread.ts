@@ -1,3 +1,4 @@
+import { flushCompileCache } from 'node:module';
 import { parentPort } from 'node:worker_threads';
 import type { MessagePort } from 'node:worker_threads';
 
@@ -83,6 +84,7 @@ export const runThread = <Options, Main extends object = object>(
   const port = parentPort;
   if (port === null) throw new Error('this file is the entry of a worker thread');
   joinLog();
+  flushCompileCache(); // until then, Node.js keeps a second copy of the compiled code
   port.once('message', (data: ThreadData<Options>) => run(port, data, create));
 };
 

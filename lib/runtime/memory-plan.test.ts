@@ -12,10 +12,10 @@ const planned = (memoryMb: number, heapMb: number): number[] => {
 
 test('a container’s limit leaves room for the code of all threads, whatever the limit of a heap is', () => {
   assert.deepEqual(planned(512, 256), [154, 12, 153]);
-  assert.deepEqual(planned(1024, 4096), [461, 48, 460]);
+  assert.deepEqual(planned(1024, 4096), [461, 24, 460]);
 });
 
 test('the heap is the limit on a large machine, and a tiny container still evaluates rules', () => {
-  assert.deepEqual(planned(65_536, 4096), [4096, 48, 512]);
+  assert.deepEqual(planned(65_536, 4096), [4096, 24, 512]);
   assert.deepEqual(planned(200, 256), [128, 12, 128]);
 });

@@ -25,12 +25,10 @@ export const memoryPlan = (limits: {
 }): MemoryPlan => {
   const { memoryBytes, heapBytes } = limits;
   const spare = Math.max(MIN_WORKING_BYTES, Math.floor((memoryBytes - FIXED_BYTES) * WORKING_SHARE));
-  const busy = memoryBytes < 1024 * MIB ? 12 : 48;
-  // With more room, fewer objects of a large fleet's probes grow old.
-  const watch = memoryBytes < 2048 * MIB ? Math.min(busy, 24) : busy;
+  const [busy, telemetry] = memoryBytes < 1024 * MIB ? [12, 12] : [24, 48];
   return {
     workingBytes: Math.min(heapBytes, spare),
-    youngMb: { data: busy, telemetry: busy, watch, store: 6, history: 12 },
+    youngMb: { data: busy, watch: busy, telemetry, store: 6, history: 12 },
     sandboxMb: Math.min(512, Math.floor(spare / MIB)),
   };
 };

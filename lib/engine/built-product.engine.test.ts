@@ -6,6 +6,7 @@ import { after, test } from 'node:test';
 
 import { startProduct } from '#bench/harness/product.ts';
 import { eventually } from '#bench/harness/wait.ts';
+import { startDestinations } from '#lib/alerting/receivers/testdata/destinations.ts';
 import { startPushService } from '#lib/alerting/receivers/testdata/push-service.ts';
 import type { NewSnippetDto } from '#lib/embeds/api/schema.ts';
 import { serveDns } from '#lib/probes/testdata/dns-server.ts';
@@ -92,12 +93,19 @@ const job = {
   job_name: 'services',
   kubernetes_sd_configs: [{ role: 'service', api_server: `http://127.0.0.1:${kubernetes}` }],
 };
+const guarded = await startDestinations();
+const oauth2 = { client_id: 'quorate', client_secret: 'secret', token_url: `${guarded.http}/token` };
+const withToken = {
+  name: 'token',
+  pull: { oauth2 },
+  static_configs: [{ targets: [`${guarded.http}/health`] }],
+};
 const product = await startProduct({
-  config: JSON.stringify({ clusters, heartbeats: CHECKS, scrape_configs: [job] }),
+  config: JSON.stringify({ clusters, heartbeats: [...CHECKS, withToken], scrape_configs: [job] }),
 });
 after(async () => {
   await product.stop();
-  for (const stop of [mysql.close, group.close, grpc.stop, dns.stop]) stop();
+  for (const stop of [mysql.close, group.close, grpc.stop, dns.stop, guarded.stop]) stop();
 });
 
 const protocols = SYSTEMS.flatMap(({ endpoints }) =>
@@ -160,6 +168,28 @@ test('web-push: it sends a message that a browser can decrypt', async (t) => {
   t.after(service.stop);
   await product.change('POST /api/receivers/test', { name: 'laptop', kind: 'webpush', ...service.settings });
   assert.equal(service.received.length, 1);
+});
+
+test('nodemailer: it sends a mail', async (t) => {
+  const { mailServer, mails, stop } = await startDestinations();
+  t.after(stop);
+  const settings = {
+    from: 'quorate@example.org',
+    to: 'ops@example.org',
+    smarthost: await mailServer({ disabledCommands: ['STARTTLS'] }),
+    options: { require_tls: false },
+  };
+  await product.change('POST /api/receivers/test', { name: 'ops', kind: 'email', ...settings });
+  assert.deepEqual(
+    mails.map(({ to }) => to),
+    [['ops@example.org']],
+  );
+});
+
+test('oauth4webapi: it sends a check with an access token', async () => {
+  await eventually('the token is sent', () =>
+    guarded.requests.some(({ headers }) => headers.authorization === 'Bearer issued'),
+  );
 });
 
 test('tar: it sends a backup', async () => {

@@ -133,8 +133,19 @@ const appointment: Rules<'masterFlags'> = {
 
 /** What `INFO` counts. */
 export const MEASURES: readonly string[] = [
-  ...['offset', 'changes', 'keys', 'keyCounts', 'allKeys', 'expiringKeys', 'evictedKeys'],
-  ...['offsetHeld', 'changesHeld', 'keysHeld', 'usedMemory', 'freeableMemory', 'clients'],
+  'offset',
+  'changes',
+  'keys',
+  'keyCounts',
+  'allKeys',
+  'expiringKeys',
+  'evictedKeys',
+  'offsetHeld',
+  'changesHeld',
+  'keysHeld',
+  'usedMemory',
+  'freeableMemory',
+  'clients',
 ];
 
 /** Redis 6.2 and later, or Valkey, alone or with Sentinel. Each sentinel lists all servers and the other sentinels. */

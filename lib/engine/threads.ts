@@ -13,6 +13,7 @@ import type { HostedThread, HostOptions, ThreadSpec, ThreadStatus } from '#lib/r
 import { createLoopCounters, startLoopHeartbeat, THREADS } from '#lib/runtime/loop-heartbeat.ts';
 import type { ThreadName, ThreadVitals } from '#lib/runtime/loop-heartbeat.ts';
 import { serviceOf } from '#lib/runtime/services.ts';
+import { MEMORY } from '#lib/runtime/shared-usage.ts';
 import { followVitals } from '#lib/runtime/thread-vitals.ts';
 import { busyLoop } from '#lib/runtime/thread.ts';
 import type { FolderOwner } from '#lib/data-folder/database-keeper.ts';
@@ -106,8 +107,15 @@ export const createThreads = (options: ThreadsOptions): Threads => {
   const ownVitals = startLoopHeartbeat(loopCounters, 'main', signal);
   const bootId = randomUUID().slice(0, 8);
   const host = createHost({ loopCounters, onRestart: options.onRestart, onLatency: options.onLatency });
+  /** Seeds usually lead to three. */
+  const memberCount = (): number =>
+    config().clusters.reduce((sum, { members }) => sum + Math.max(3, members.length), 0);
   const start = <Options>(spec: ThreadSpec<Options>, peers: readonly ThreadName[]): Promise<HostedThread> =>
-    host.start(spec, () => takeWorker(spec.name), peers);
+    host.start(
+      spec,
+      () => takeWorker(spec.name, spec.name === 'watch' ? MEMORY.watchYoungMb(memberCount()) : undefined),
+      peers,
+    );
   /** The threads that have started, in that order. */
   const threads = new Map<string, HostedThread>();
   const linkTo = (name: string) => () => threads.get(name)?.remote() ?? {};

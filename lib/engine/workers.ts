@@ -7,13 +7,13 @@ import { MEMORY, sharingUsage } from '#lib/runtime/shared-usage.ts';
 
 type WorkerName = Exclude<ThreadName, 'main'>;
 
-const newWorker = (name: WorkerName): Worker =>
+const newWorker = (name: WorkerName, youngMb = MEMORY.youngMb[name]): Worker =>
   sharingUsage(
     name,
     () =>
       new Worker(entryFile(`lib/engine/${name}-thread.ts`), {
         name,
-        resourceLimits: { maxYoungGenerationSizeMb: MEMORY.youngMb[name] },
+        resourceLimits: { maxYoungGenerationSizeMb: youngMb },
       }),
   );
 
@@ -26,9 +26,14 @@ export const prepareWorkers = (): void => {
     if (!prepared.has(name)) prepared.set(name, newWorker(name));
 };
 
-/** A thread that waits for its options: the prepared one at first, later a new one. */
-export const takeWorker = (name: WorkerName): Worker => {
-  const worker = prepared.get(name) ?? newWorker(name);
+/**
+ * A thread that waits for its options: the prepared one at first, later a new one.
+ * @param youngMb its room for new objects, which can't be changed once it exists
+ */
+export const takeWorker = (name: WorkerName, youngMb = MEMORY.youngMb[name]): Worker => {
+  const worker = prepared.get(name);
   prepared.delete(name);
-  return worker;
+  if (worker !== undefined && youngMb === MEMORY.youngMb[name]) return worker;
+  void worker?.terminate();
+  return newWorker(name, youngMb);
 };

@@ -19,3 +19,17 @@ test('the heap is the limit on a large machine, and a tiny container still evalu
   assert.deepEqual(planned(65_536, 4096), [4096, 24, 512]);
   assert.deepEqual(planned(200, 256), [128, 12, 128]);
 });
+
+test('a large fleet gets more room for new objects, as far as the memory allows', () => {
+  const roomIn = (memoryMb: number): number[] =>
+    [0, 300, 800, 20_000].map(
+      memoryPlan({ memoryBytes: memoryMb * 2 ** 20, heapBytes: 2 ** 32 }).watchYoungMb,
+    );
+  assert.deepEqual(
+    [roomIn(512), roomIn(8192)],
+    [
+      [12, 15, 32, 32],
+      [24, 24, 40, 192],
+    ],
+  );
+});

@@ -8,12 +8,21 @@ const WORKING_SHARE = 0.6;
 /** Rules must run even in a container that is too small. */
 const MIN_WORKING_BYTES = 128 * MIB;
 
+/**
+ * A status is kept for a second, until the next one. If it sees two collections of new objects in that time, it moves to the
+ * old ones, whose collection costs far more.
+ */
+const YOUNG_MB_PER_MEMBER = 0.05;
+const MAX_YOUNG_MB = 192;
+
 /** How the threads share the memory of the process. V8 sizes each heap as if it were the only one. */
 export interface MemoryPlan {
   /** What queries, rules and the caches of samples take their shares of. */
   readonly workingBytes: number;
   /** For new objects, in MiB. A busy thread soon uses all of it; with less, it collects more often. */
   readonly youngMb: Readonly<Record<Exclude<ThreadName, 'main'>, number>>;
+  /** The same for a `watch` that begins with so many members of clusters. */
+  readonly watchYoungMb: (members: number) => number;
   /** The heap for reading and testing rule files, in MiB. */
   readonly sandboxMb: number;
 }
@@ -29,6 +38,10 @@ export const memoryPlan = (limits: {
   return {
     workingBytes: Math.min(heapBytes, spare),
     youngMb: { data: busy, watch: busy, telemetry, store: 6, history: 12 },
+    watchYoungMb: (members) =>
+      Math.round(
+        Math.max(busy, Math.min(members * YOUNG_MB_PER_MEMBER, MAX_YOUNG_MB, memoryBytes / MIB / 16)),
+      ),
     sandboxMb: Math.min(512, Math.floor(spare / MIB)),
   };
 };

@@ -11,7 +11,7 @@ import { metricKeys } from '#lib/metrics/config/keys.ts';
 import { sampleStorageKeys } from '#lib/metrics/config/storage.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { subnet } from '#lib/config/subnet.ts';
-import { hostPort } from '#lib/model/targets/host-port.ts';
+import { hostPort } from '#lib/model/targets/host-port-schema.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';
 import { replicaUrl } from '#lib/replicas/config/replica-url.ts';
 import { hubKeys } from '#lib/sites/config/keys.ts';

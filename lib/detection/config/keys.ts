@@ -8,7 +8,7 @@ import { relabelList } from '#lib/discovery/config/relabel-keys.ts';
 import { sources } from '#lib/discovery/config/sources.ts';
 import { TitleSchema } from '#lib/http/schema.ts';
 import { duration, positive } from '#lib/model/yaml/duration-schema.ts';
-import { hostPort } from '#lib/model/targets/host-port.ts';
+import { hostPort } from '#lib/model/targets/host-port-schema.ts';
 import { flag, numeric } from '#lib/model/yaml/scalar.ts';
 import { SYSTEMS } from '#lib/systems/registry.ts';
 

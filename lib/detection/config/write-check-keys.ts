@@ -4,7 +4,7 @@ import { accessKeys } from '#lib/config/access.ts';
 import type { AccessReader, Path } from '#lib/config/access.ts';
 import type { Access } from '#lib/model/targets/access.ts';
 import type { WriteCheck } from '#lib/model/targets/client-check.ts';
-import { hostPort } from '#lib/model/targets/host-port.ts';
+import { hostPort } from '#lib/model/targets/host-port-schema.ts';
 import { timerMs } from '#lib/model/time.ts';
 import { positive } from '#lib/model/yaml/duration-schema.ts';
 import { flag } from '#lib/model/yaml/scalar.ts';

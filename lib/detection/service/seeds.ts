@@ -5,7 +5,7 @@ import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { groupMeant } from '#lib/consensus/readings/eligible-statements.ts';
 import { MAX_LISTED } from '#lib/consensus/readings/rules.ts';
 import type { Found } from '#lib/detection/plan.ts';
-import { hostPort } from '#lib/model/targets/host-port.ts';
+import { hostPort } from '#lib/model/targets/host-port-schema.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import { messageOf } from '#lib/model/message-of.ts';
 import type { MemberSeen } from '#lib/model/clusters/reading.ts';

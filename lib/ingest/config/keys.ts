@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { hostPort } from '#lib/model/targets/host-port.ts';
+import { hostPort } from '#lib/model/targets/host-port-schema.ts';
 
 import { forwardKeys, readFromKeys } from './stores.ts';
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 
 import { z } from 'zod';
 
-import { hostPort } from '#lib/model/targets/host-port.ts';
+import { hostPort } from '#lib/model/targets/host-port-schema.ts';
 import { readJsonFile, writeJsonFile } from '#lib/runtime/json-file.ts';
 import { writeFailed } from '#lib/runtime/troubles.ts';
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { hostOf, hostPort, parseHostPort, portOf, toHostPort } from './host-port.ts';
+import { hostPort } from './host-port-schema.ts';
+import { hostOf, parseHostPort, portOf, toHostPort } from './host-port.ts';
 
 const partsOf = (text: string): unknown => {
   const parsed = parseHostPort(text);

@@ -1,5 +1,3 @@
-import { z } from 'zod';
-
 import { maskQuery } from '../rights/secret.ts';
 import { NO_ICMP } from './target-kinds.ts';
 
@@ -49,17 +47,6 @@ export const toHostPort = (text: string): HostPort => {
   if (parsed.ok) return parsed.address;
   throw new Error(parsed.error);
 };
-
-/** Schema for an address in external input. Spaces around it are ignored. */
-export const hostPort = z
-  .string()
-  .trim()
-  .transform((text, context) => {
-    const parsed = parseHostPort(text);
-    if (parsed.ok) return parsed.address;
-    context.addIssue({ code: 'custom', message: parsed.error });
-    return z.NEVER;
-  });
 
 /** The host as normalized by URLs, without brackets: `0x7f.1` is `127.0.0.1`. */
 export const hostOf = (address: HostPort): string =>

@@ -1,3 +1,5 @@
+import dynamic from 'next/dynamic';
+
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { SERVICES_HREF } from '#components/shell/hrefs.ts';
 import { useInstant } from '#components/shell/instant.tsx';
@@ -5,9 +7,11 @@ import { Link } from '#components/shell/link.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { InfrastructureDto } from '#lib/infrastructure/api/schema.ts';
 
-import { CallTable } from './call-table.tsx';
-import { HostTable } from './host-table.tsx';
 import { useInfrastructure } from './use-infrastructure.ts';
+
+// Many installations have neither.
+const CallTable = dynamic(async () => (await import('./call-table.tsx')).CallTable);
+const HostTable = dynamic(async () => (await import('./host-table.tsx')).HostTable);
 
 /** What the server has read for the first view of the page, and for which time; null: now. */
 export interface FirstServices {

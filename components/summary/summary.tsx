@@ -4,7 +4,7 @@ import { SubjectLead } from './subject-lead.tsx';
 import type { About } from './use-critical.ts';
 import { Commands } from '#components/kubernetes/commands.tsx';
 import { glyphOfMark } from '#components/marks/glyphs.tsx';
-import { Overlay } from '#components/shell/dialog.tsx';
+import { LazyOverlay } from '#components/shell/on-demand.tsx';
 import { Lead } from '#components/shell/headline.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import type { SummaryDto } from '#lib/events/api/schema.ts';
@@ -51,7 +51,7 @@ export const SummaryLines = ({ summary }: { summary: SummaryDto }) => {
           </div>
         ))}
       </dl>
-      <Overlay
+      <LazyOverlay
         open={listed !== null}
         onClose={() => setListed(null)}
         title={t('summary.affected')}
@@ -67,7 +67,7 @@ export const SummaryLines = ({ summary }: { summary: SummaryDto }) => {
               </li>
             ))}
         </ul>
-      </Overlay>
+      </LazyOverlay>
     </>
   );
 };

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 
 import { StatusMark } from '#components/marks/state.tsx';
-import { Overlay } from '#components/shell/dialog.tsx';
 import { Link } from '#components/shell/link.tsx';
+import { LazyOverlay } from '#components/shell/on-demand.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { MARKS } from '#lib/status/summaries/suspicion.ts';
 
@@ -23,7 +23,7 @@ export const SuspicionExplanation = ({ className = '' }: { className?: string })
       <button type="button" className={`quiet min-h-6 text-12 ${className}`} onClick={() => setOpen(true)}>
         {t('suspicion.how')}
       </button>
-      <Overlay
+      <LazyOverlay
         open={isOpen}
         onClose={() => setOpen(false)}
         title={t('suspicion.how')}
@@ -45,7 +45,7 @@ export const SuspicionExplanation = ({ className = '' }: { className?: string })
         <Link href="/help/detection#suspicion" prefetch={false} className="quiet">
           {t('suspicion.how.more')}
         </Link>
-      </Overlay>
+      </LazyOverlay>
     </>
   );
 };

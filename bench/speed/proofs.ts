@@ -9,6 +9,13 @@ export const SPEED: Proofs = {
     needs: 'Chromium',
     isMarkdown: true,
   },
+  calls: {
+    run: script('speed/calls/main.ts'),
+    does: 'each page, route, command and tool, with more clusters and with more history',
+    needs: 'Chromium',
+    takes: '[PATTERN] [--sizes CLUSTERSxDAYS,…] [--broken N] [--rounds N] [--verbose]',
+    isMarkdown: true,
+  },
   clusters: {
     run: script('speed/clusters/main.ts'),
     does: 'the cost of many clusters, while calm and when all fail',

@@ -6,11 +6,11 @@ import type { Ms } from '#lib/model/time.ts';
 import { openStateWriter } from '#lib/storage/state/sqlite.ts';
 import { openStateReader } from '#lib/storage/testdata/state-reader.ts';
 
-export const FLEETS = Array.from({ length: 10 }, (_, fleet) => ({
-  name: `fleet-${fleet}`,
-  nodes: Array.from({ length: 20 }, (_node, i) => `node-${fleet}-${i}`),
-}));
-const NODES = FLEETS.flatMap(({ name, nodes }) => nodes.map((node) => ({ cluster: name, node })));
+export interface Fleet {
+  readonly name: string;
+  readonly nodes: readonly string[];
+}
+
 const OUTAGES_PER_INCIDENT = 100;
 const EVENTS_AT_ONCE = 500;
 
@@ -31,8 +31,8 @@ const levelOf = (cluster: string, level: string, since: Ms, more: JsonObject = {
 };
 
 const MEMBER = { membership: 'voter', role: 'unknown', nativeRole: null, term: null, leader: null };
-const firstEvents = (at: Ms): EventDraft[] =>
-  FLEETS.flatMap(({ name, nodes }) => [
+const firstEvents = (fleets: readonly Fleet[], at: Ms): EventDraft[] =>
+  fleets.flatMap(({ name, nodes }) => [
     ...nodes.map((node) => draft('node.added', message('node.added', { node }), { job: name }, node)),
     levelOf(name, 'healthy', at, {
       members: nodes.map((node) => ({ ...MEMBER, node, agrees: null, readError: null })),
@@ -48,8 +48,9 @@ const incidentOf = (id: string, cluster: string, node: string, since: Ms): Event
 };
 
 /** A node fails and comes back. */
-const outage = (number: number, since: Ms): EventDraft[] => {
-  const { cluster = '', node = '' } = NODES[number % NODES.length] ?? {};
+const outage = (fleets: readonly Fleet[], number: number, since: Ms): EventDraft[] => {
+  const { name: cluster = '', nodes = [] } = fleets[number % fleets.length] ?? {};
+  const node = nodes[Math.floor(number / fleets.length) % nodes.length] ?? '';
   const [rule, id] = ['NodeDown', `NodeDown/${node}`];
   const ofRule = { ruleId: rule, rule, severity: 'warning', annotations: {}, limit: null, forMs: 0 };
   const alert = { ...ofRule, id, state: 'firing', labels: { node }, since, firedAt: since, value: 1 };
@@ -72,16 +73,22 @@ const outage = (number: number, since: Ms): EventDraft[] => {
 };
 
 /** Stores about `count` events at even intervals, with their checkpoints. */
-export const writeEvents = async (folder: string, count: number, from: Ms, to: Ms): Promise<void> => {
+export const writeEvents = async (
+  folder: string,
+  fleets: readonly Fleet[],
+  count: number,
+  from: Ms,
+  to: Ms,
+): Promise<void> => {
   const writer = await openStateWriter(folder);
   const reader = openStateReader(folder);
   const log = createEventLog(() => writer);
   await log.recover(reader);
   const timeOf = (index: number): Ms => Math.min(to, Math.round(from + ((to - from) * index) / count));
   for (let written = 0, outages = 0; written < count;) {
-    const drafts = written === 0 ? firstEvents(from) : [];
+    const drafts = written === 0 ? firstEvents(fleets, from) : [];
     while (drafts.length < Math.min(EVENTS_AT_ONCE, count - written))
-      drafts.push(...outage((outages += 1), timeOf(written + drafts.length)));
+      drafts.push(...outage(fleets, (outages += 1), timeOf(written + drafts.length)));
     const events = drafts.map((each, i) => ({
       ...each,
       key: `past-${written + i}`,

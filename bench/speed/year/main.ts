@@ -10,7 +10,7 @@ import { startProduct } from '#bench/harness/product.ts';
 import { DAY_MS } from '#lib/model/time.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { FLEETS, writeEvents } from './events.ts';
+import { writeEvents } from './events.ts';
 import { requestsAt } from './requests.ts';
 import { SERIES, writeSamples } from './samples.ts';
 
@@ -19,6 +19,10 @@ import { SERIES, writeSamples } from './samples.ts';
  * there for the next run.
  */
 const [, , KEPT] = process.argv;
+const FLEETS = Array.from({ length: 10 }, (_, fleet) => ({
+  name: `fleet-${fleet}`,
+  nodes: Array.from({ length: 20 }, (_node, i) => `node-${fleet}-${i}`),
+}));
 /** The default retention. */
 const EVENT_DAYS = 15;
 const EVENTS_PER_DAY = 1_000_000 / EVENT_DAYS;
@@ -32,7 +36,7 @@ const generate = async (folder: string, days: number): Promise<Ms> => {
   if (existsSync(note)) return Number(await readFile(note, 'utf8'));
   await mkdir(folder);
   const [now, eventDays] = [Date.now(), Math.min(days, EVENT_DAYS)];
-  await writeEvents(folder, eventDays * EVENTS_PER_DAY, now - eventDays * DAY_MS, now);
+  await writeEvents(folder, FLEETS, eventDays * EVENTS_PER_DAY, now - eventDays * DAY_MS, now);
   await writeSamples(folder, days, now);
   await writeFile(note, String(now));
   return now;

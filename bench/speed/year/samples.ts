@@ -30,33 +30,52 @@ const seriesOf = (job: string, generation: number): StoredSeries[] =>
     },
   }));
 
-const counterAt = (instants: number[], random: Random): SampleColumns =>
-  new SampleColumns(
-    new PointColumns(
-      instants,
-      instants.map((at) => Math.floor(at / 1000 + 50 * random.next())),
-    ),
-  );
+export interface Workload {
+  readonly lasting: readonly StoredSeries[];
+  /** Those that live for one day. */
+  ofDay(day: number): readonly StoredSeries[];
+  valueOf(series: StoredSeries, at: Ms, random: Random): number;
+  readonly leastStepMs: Ms;
+}
+
+const HOSTS_AND_PODS: Workload = {
+  lasting: seriesOf('host', 0),
+  ofDay: (day) => seriesOf('pod', day),
+  valueOf: (_series, at, random) => Math.floor(at / 1000 + 50 * random.next()),
+  leastStepMs: 0,
+};
 
 /** Stores today's samples and those of some days before, and has them merged, thinned and expired. */
-export const writeSamples = async (folder: string, days: number, now: Ms): Promise<void> => {
+export const writeSamples = async (
+  folder: string,
+  days: number,
+  now: Ms,
+  workload = HOSTS_AND_PODS,
+): Promise<void> => {
   const writer = openSampleWriter(folder);
   const random = new Random(1);
-  const hosts = seriesOf('host', 0);
+  const { lasting } = workload;
   for (let age = days, seq = 1; age >= 0; age -= 1, seq += 1) {
     const minMs = (Math.floor(now / DAY_MS) - age) * DAY_MS;
-    const stepMs = TIERS.find((tier) => age <= tier.days)?.stepMs ?? DAY_MS;
+    const stepMs = Math.max(workload.leastStepMs, TIERS.find((tier) => age <= tier.days)?.stepMs ?? DAY_MS);
     const length = Math.ceil(Math.min(DAY_MS, now - minMs) / stepMs);
     const instants = Array.from({ length }, (_, i) => minMs + i * stepMs);
     const maxMs = instants.at(-1) ?? minMs;
-    const pods = seriesOf('pod', seq);
-    const refs = [...hosts, ...pods].map(({ ref }) => ref);
-    const pages = [...Map.groupBy(refs, (_, i) => Math.floor(i / PAGE_SERIES)).values()].map((page) =>
-      encodePage(page.map((ref) => ({ ref, samples: counterAt(instants, random) }))),
+    const all = [...lasting, ...workload.ofDay(seq)];
+    const refs = all.map(({ ref }) => ref);
+    const samplesOf = (series: StoredSeries): SampleColumns =>
+      new SampleColumns(
+        new PointColumns(
+          instants,
+          instants.map((at) => workload.valueOf(series, at, random)),
+        ),
+      );
+    const pages = [...Map.groupBy(all, (_, i) => Math.floor(i / PAGE_SERIES)).values()].map((page) =>
+      encodePage(page.map((series) => ({ ref: series.ref, samples: samplesOf(series) }))),
     );
-    writer.journal({ seq, series: seq === 1 ? [...hosts, ...pods] : pods, data: new Uint8Array() });
+    writer.journal({ seq, series: seq === 1 ? all : all.slice(lasting.length), data: new Uint8Array() });
     await writer.seal({ throughSeq: seq, minMs, maxMs, samples: length * refs.length, pages, refs });
-    if (age > 0) writer.end(refs.slice(hosts.length), maxMs);
+    if (age > 0) writer.end(refs.slice(lasting.length), maxMs);
     await writer.merge();
   }
   writer.retain(TIERS.map((tier) => now - tier.days * DAY_MS));

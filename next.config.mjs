@@ -17,6 +17,15 @@ export default {
   typescript: { ignoreBuildErrors: true }, // `npm run types` checks them: who only wants to run it need not wait for that
   experimental: { preloadEntriesOnStart: false }, // loading all pages first would delay the monitor itself
   images: { unoptimized: true }, // the optimizer would ask our own routes in anybody's name, past `proxy.ts`
+  turbopack: {
+    rules: {
+      '*.json': {
+        condition: { query: /^\?(?:first|later)$/ },
+        loaders: ['./bin/message-parts.ts'],
+        as: '*.js',
+      },
+    },
+  },
   headers: () => [
     { source: '/_next/:rest(static|image):more(.*)', headers: UNFRAMED },
     // A panel in a sandboxed frame has no origin, and browsers load fonts by CORS.

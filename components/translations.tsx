@@ -3,6 +3,7 @@
 import { createContext, use, useCallback, useMemo, useSyncExternalStore } from 'react';
 
 import type { TextDto } from '#lib/http/schema.ts';
+import { catalogs, loadMessages } from '#lib/messages/in-browser.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { MessageCode, ParamsOf } from '#lib/messages/message.ts';
 import { createTranslator } from '#lib/messages/translator.ts';
@@ -11,21 +12,6 @@ import { namesWithin } from '#lib/model/clusters/member-name.ts';
 import { namesBy, NO_TITLES } from '#lib/model/titles.ts';
 import type { NameOf, Titles } from '#lib/model/titles.ts';
 import { localInput, zoneOffsetMs } from '#lib/view/format/time.ts';
-
-/** Only the reader's language is loaded. Until it is there, the page shows the server's HTML. */
-const LOADERS: Readonly<Record<Lang, () => Promise<{ readonly default: Catalog }>>> = {
-  en: () => import('#lib/messages/en.json'),
-  zh: () => import('#lib/messages/zh.json'),
-};
-const catalogs = new Map<Lang, Promise<Catalog>>();
-const catalogOf = (lang: Lang): Promise<Catalog> => {
-  const known = catalogs.get(lang);
-  if (known !== undefined) return known;
-  const catalog = LOADERS[lang]().then((module) => module.default);
-  catalogs.set(lang, catalog);
-  catalog.catch(() => catalogs.delete(lang)); // the next attempt loads it again
-  return catalog;
-};
 
 interface Translations {
   readonly lang: Lang;
@@ -51,6 +37,7 @@ export const LangProvider = ({
   value: lang,
   timeZone,
   serverZone = timeZone,
+  isOverview = false,
   children,
 }: {
   value: Lang;
@@ -58,9 +45,11 @@ export const LangProvider = ({
   timeZone?: string | undefined;
   /** Until hydration, sentences have the times of this zone. Absent: they are shown as the server sent them. */
   serverZone?: string | undefined;
+  isOverview?: boolean;
   children: React.ReactNode;
 }) => {
-  const catalog = use(catalogOf(lang));
+  for (const part of loadMessages(lang, isOverview)) use(part);
+  const catalog = catalogs[lang];
   /** Null until hydration: the server doesn't know the user's day. */
   const today = useSyncExternalStore(
     never,

@@ -4,11 +4,14 @@ import { useState } from 'react';
 
 import { Button } from '#components/marks/button.tsx';
 import { useTranslations } from '#components/translations.tsx';
+import { withAllMessages } from '#lib/messages/in-browser.ts';
 
 import type { EmbedSubject } from './subject.ts';
 
 // oxlint-disable-next-line no-restricted-imports -- the dialog previews panels, which are made of most other parts
-const SnippetSheet = dynamic(() => import('#components/embed/snippet-sheet.tsx'), { ssr: false });
+const SnippetSheet = dynamic(() => withAllMessages(import('#components/embed/snippet-sheet.tsx')), {
+  ssr: false,
+});
 
 /** Opens the dialog that creates the HTML for embedding this panel in another page. */
 export const EmbedButton = (subject: EmbedSubject) => {

@@ -1,6 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
+import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
 
@@ -227,7 +227,7 @@ export const Shell = ({
 }) => {
   useState(() => syncWithPage(first)); // once, before any child reads the clock
   return (
-    <LangProvider value={lang} serverZone={serverZone}>
+    <LangProvider value={lang} serverZone={serverZone} isOverview={usePathname() === '/'}>
       <FirstProvider value={first}>
         <Timed>
           <Titled>

@@ -21,6 +21,7 @@ import { Link } from '#components/shell/link.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useSample } from '#components/shell/use-sample.ts';
 import { useTranslations } from '#components/translations.tsx';
+import { withAllMessages } from '#lib/messages/in-browser.ts';
 import { isFleet } from '#lib/model/clusters/size.ts';
 import type { ClusterRowDto, StatusDto } from '#lib/status/schema.ts';
 import { largestFleet, sizeOf, worstFirst, worstVerdict } from '#lib/status/summaries/clusters.ts';
@@ -47,7 +48,7 @@ const FleetGrid = dynamic(async () => (await import('#components/fleet-grid/flee
 const MIN_ROWS = 4;
 const MAX_ROWS = 12;
 
-const HubOverview = dynamic(async () => (await import('./hub-overview.tsx')).HubOverview, {
+const HubOverview = dynamic(async () => (await withAllMessages(import('./hub-overview.tsx'))).HubOverview, {
   loading: () => <div className="skeleton mb-6 h-56" />,
 });
 

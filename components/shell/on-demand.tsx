@@ -1,5 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 
+import { withAllMessages } from '#lib/messages/in-browser.ts';
+
 import { showFailure } from './failure.tsx';
 
 interface Openable {
@@ -21,7 +23,7 @@ export const onDemand = <Props extends Openable>(load: () => Promise<React.Compo
     const isWanted = props.open && loaded === null;
     useEffect(() => {
       if (isWanted)
-        load().then(
+        withAllMessages(load()).then(
           (Dialog) => setLoaded({ Dialog }),
           (cause: unknown) => fail(cause),
         );

@@ -15,11 +15,11 @@ import { isolated } from './visible.ts';
 export type Catalog = Readonly<Record<string, string>>;
 
 /**
- * Renders a message. A code without a message, as from a newer version, is returned as it is.
+ * Renders a message. If the catalog lacks it, this returns the server's `text`, or else the code.
  * @param nameOf absent: ids are shown
  * @param today replaces the day that the translator was made for
  */
-export type Translate = (text: Text, nameOf?: NameOf, today?: Date) => string;
+export type Translate = (text: Text & { readonly text?: string }, nameOf?: NameOf, today?: Date) => string;
 
 /** Compiled messages. Lingui would compile them again for each call. */
 const compiled = new Map<string, ReturnType<typeof compileMessage>>();
@@ -116,8 +116,8 @@ export const createTranslator = (
     },
   });
   i18n.setMessagesCompiler(compile);
-  return ({ code, params }, given, givenDay = today) => {
-    if (!Object.hasOwn(catalog, code)) return code;
+  return ({ code, params, text: rendered = code }, given, givenDay = today) => {
+    if (!Object.hasOwn(catalog, code)) return rendered;
     nameOf = given;
     day = givenDay;
     const values = Object.fromEntries(

@@ -1,7 +1,9 @@
+import { hash } from 'node:crypto';
 import { zstdDecompressSync } from 'node:zlib';
 
 import { sql } from 'kysely';
 import type { Kysely, SelectQueryBuilder } from 'kysely';
+import { LRUCache } from 'lru-cache';
 
 import type { Event } from '#lib/model/event.ts';
 
@@ -13,6 +15,18 @@ import { KEPT_KINDS } from './state-store.ts';
 import type { Checkpoint, EventFilter, Records, StateReader } from './state-store.ts';
 
 export type OpenReader = StateReader & { close(): Promise<void> };
+
+/**
+ * The requests of one page begin at the same few checkpoints, and that of a large fleet takes longer to parse than they do.
+ * Erasing rewrites checkpoints, so the key is their content.
+ */
+const checkpoints = new LRUCache<string, Records['projection'], Uint8Array>({
+  max: 4,
+  ttl: 10_000,
+  ttlAutopurge: true,
+  memoMethod: (_key, _old, { context }) =>
+    JSON.parse(zstdDecompressSync(context).toString()) as Records['projection'], // written by putCheckpoint
+});
 
 const READ_LIMIT = 1_000_000;
 
@@ -168,7 +182,7 @@ export const stateReads = (db: Kysely<Schema>, dialect: Dialect): StateReader =>
       .limit(1)
       .executeTakeFirst();
     if (row === undefined) return null;
-    const projection = JSON.parse(zstdDecompressSync(row.projection).toString()) as Records['projection']; // written by putCheckpoint
+    const projection = checkpoints.memo(hash('sha256', row.projection), { context: row.projection });
     return { eventId: String(row.event_id), at: row.at, projection };
   },
   deletedUntil: async () => {

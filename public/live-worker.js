@@ -20,7 +20,7 @@ const open = () => {
   close();
   const resume = lastEventId === null ? '' : `&lastEventId=${lastEventId}`;
   // Relative to this file, which may be below a sub-path.
-  const mine = new EventSource(`api/stream?scope=overview&lang=${lang}${resume}`);
+  const mine = new EventSource(`api/stream?scope=overview,brief&lang=${lang}${resume}`);
   source = mine;
   mine.onerror = () => {
     if (mine !== source) return;

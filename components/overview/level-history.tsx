@@ -5,13 +5,26 @@ import { useRange } from '#components/shell/time-range.ts';
 import { bandOf } from '#lib/model/state-shapes.ts';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
 
-/** The levels of all clusters over the page's range; undefined while they load. */
-export const useLevelLog = (clusters: readonly ClusterRowDto[]): Log | undefined =>
-  useEventLog(
+/** Servers and proxies refuse much longer addresses. */
+const MAX_LIST_CHARS = 2000;
+
+/** The levels of clusters over the page's range; undefined while they load. */
+export const useLevelLog = (shown: readonly ClusterRowDto[]): Log | undefined => {
+  const list = shown
+    .map(({ id }) => id)
+    .toSorted()
+    .join();
+  const canName =
+    encodeURIComponent(list).length <= MAX_LIST_CHARS && !shown.some(({ id }) => id.includes(','));
+  return useEventLog(
     useRange().spanMs,
-    { lanes: { kinds: ['level'] }, events: { kind: ['quorum.lost'], limit: 1 } },
-    clusters.map(({ verdict }) => verdict.level).join(),
+    {
+      lanes: { kinds: ['level'], clusters: canName ? list : null },
+      events: { kind: ['quorum.lost'], limit: 1 },
+    },
+    shown.map(({ verdict }) => verdict.level).join(),
   ).log;
+};
 
 export const LevelHistory = ({
   log,

@@ -15,6 +15,8 @@ export interface TimelineQuery {
   readonly from: Ms;
   readonly to: Ms;
   readonly cluster: string | null;
+  /** Only for levels. Absent: all. */
+  readonly clusters?: readonly string[] | undefined;
   readonly node: string | null;
   readonly kinds: readonly LaneKind[];
   /** One lane per kind, showing the worst value at any time, instead of one per subject. */
@@ -55,15 +57,17 @@ export const kindsThatMove = ({
 /** The kinds of event that end a gap in all lanes. */
 export const GAP_KINDS: readonly EventKind[] = ['monitor.started', 'monitor.isolated'];
 
-/** The node or cluster whose own events, with those of `GAP_KINDS`, decide the lanes; null: others matter, too. */
-export const subjectOf = ({
+/** The nodes or clusters whose own events, with those of `GAP_KINDS`, decide the lanes; null: others matter, too. */
+export const subjectsOf = ({
   node,
   cluster,
+  clusters,
   kinds,
-}: TimelineQuery): Pick<NewEvent, 'node' | 'cluster'> | null => {
+}: TimelineQuery): Pick<NewEvent, 'node' | 'cluster'>[] | null => {
+  if (clusters !== undefined) return [...new Set(clusters)].map((id) => ({ cluster: id, node: null }));
   if (cluster !== null)
-    return kinds.every((kind) => kind === 'level' || kind === 'role') ? { cluster, node: null } : null;
-  return node !== null && kinds.every((kind) => kind === 'state') ? { cluster, node } : null;
+    return kinds.every((kind) => kind === 'level' || kind === 'role') ? [{ cluster, node: null }] : null;
+  return node !== null && kinds.every((kind) => kind === 'state') ? [{ cluster, node }] : null;
 };
 
 interface Mark {
@@ -84,6 +88,7 @@ const clusterMarks = (projection: Projection, id: string, query: TimelineQuery):
   const found: Marks = new Map();
   const cluster = projection.clusters.get(id);
   if (cluster === undefined || (query.cluster !== null && id !== query.cluster)) return found;
+  if (query.clusters?.includes(id) === false) return found;
   if (query.kinds.includes('level') && query.node === null) found.set(levelKey(id), levelMark(cluster));
   if (query.kinds.includes('writes') && query.node === null)
     found.set(writesKey(id), {

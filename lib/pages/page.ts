@@ -85,16 +85,6 @@ export const readPageTitle = async (kind: keyof Titles, id: string): Promise<str
 /** More would add megabytes to every page, and the live stream's first frame has them anyway. */
 const MAX_FIRST_CLUSTERS = 100;
 
-/** All clusters, worst first; null: there are more than `limit`, or they can't be read. */
-const readFirstClusters = async (lang: Lang, limit: number): Promise<ClustersDto | null> => {
-  if (!(await mayRead())) return null;
-  try {
-    return (await server().countClusters()) > limit ? null : await server().readClusters({ lang });
-  } catch {
-    return null;
-  }
-};
-
 /** Data to show before the live stream's first frame; null while the engine starts, or if the reader must log in. */
 export const readFirst = cache(
   async (lang: Lang): Promise<{ status: StatusDto; naming: Naming; clusters: ClustersDto | null } | null> => {
@@ -102,7 +92,9 @@ export const readFirst = cache(
     try {
       const [status, clusters] = await Promise.all([
         server().readStatus({ lang }),
-        readFirstClusters(lang, MAX_FIRST_CLUSTERS),
+        server()
+          .readBriefClusters(lang, MAX_FIRST_CLUSTERS)
+          .catch(() => null),
       ]);
       return { status, naming: clusters === null ? NO_NAMING : await readNaming(), clusters };
     } catch {
@@ -169,15 +161,14 @@ export const readFirstTrace = async (id: string): Promise<TraceDto | null> => {
 const FOUND_MS = 5000;
 
 /**
- * Whether a read finds its resource. False only for `not-found`: other errors, such as an engine that is still
+ * Whether a read finds its resource. False only if it says so, or for `not-found`: other errors, such as an engine that is still
  * starting or busy, don't prove that it is missing.
  */
 const isFound = async (at: string | null, read: (at: Ms | null) => Promise<unknown>): Promise<boolean> => {
   if (!(await mayRead())) return true;
   const look = async (): Promise<boolean> => {
     try {
-      await read(timeOf(at));
-      return true;
+      return (await read(timeOf(at))) !== false;
     } catch (cause) {
       return server().problemOf(cause).body.code !== 'not-found';
     }
@@ -187,9 +178,9 @@ const isFound = async (at: string | null, read: (at: Ms | null) => Promise<unkno
 
 /** Whether a cluster exists, now or at a past time. The functions below do the same for other resources. */
 export const isKnownCluster = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => server().readCluster(id, { lang: 'en', at: past }));
+  isFound(at, async (past) => (await server().readState(past)).clusters.has(id));
 export const isKnownNode = (id: string, at: string | null): Promise<boolean> =>
-  isFound(at, (past) => server().readNode(id, { lang: 'en', at: past }));
+  isFound(at, async (past) => (await server().readState(past)).nodes.has(id));
 export const isKnownRule = (id: string, at: string | null): Promise<boolean> =>
   isFound(at, (past) => server().readRule(id, past));
 export const isKnownIncident = (id: string, at: string | null): Promise<boolean> =>

@@ -13,7 +13,7 @@ import { readIncidentHead, readOpenIncidents } from '#lib/incidents/api/incident
 import { INFRASTRUCTURE_QUERY, readInfrastructure } from '#lib/status/infrastructure.ts';
 import { renderText } from '#lib/messages/render.ts';
 import { readCritical } from '#lib/status/critical.ts';
-import { countClusters, readCluster, readClusters, readNode, readStatus } from '#lib/status/read.ts';
+import { readBriefClusters, readState, readStatus } from '#lib/status/read.ts';
 import { systemNames } from '#lib/targets/api/targets.ts';
 import { readTrace } from '#lib/traces/api/traces.ts';
 
@@ -24,7 +24,6 @@ export const SERVER_CODE = {
   AT,
   authenticate,
   cookieIn,
-  countClusters,
   embedOptions,
   embedTheme,
   frameKey,
@@ -34,16 +33,15 @@ export const SERVER_CODE = {
   mayReadPages,
   parseQuery,
   problemOf,
-  readCluster,
-  readClusters,
+  readBriefClusters,
   readCritical,
   readFramedEmbed,
   readIncidentHead,
   readInfrastructure,
   readManualPage,
-  readNode,
   readOpenIncidents,
   readRule,
+  readState,
   readStatus,
   readTrace,
   receiverForms,

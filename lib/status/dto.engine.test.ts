@@ -10,7 +10,7 @@ import type { AlertStatus, DiagnosisStatus, NodeStatus } from '#lib/events/proje
 import type { Event } from '#lib/model/event.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
 
-import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto } from './dto.ts';
+import { briefRowDto, clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
 
 const live = await engine.detection.changesSince(0);
@@ -36,6 +36,22 @@ const changed = (
   ...cluster,
   ...numbers,
   status: { ...cluster.status, ...changes },
+});
+
+test('a brief row stays the same while only φ moves, until a member is suspect', () => {
+  const member = { node: 'x', membership: 'voter', role: 'follower', nativeRole: null, term: null } as const;
+  const members = [{ ...member, leader: null, agrees: null, readError: null }];
+  const rowAt = (phi: number, state: NodeStatus['state']) =>
+    briefRowDto(
+      changed({ members }, { mostSuspect: { node: 'x', phi, downLimit: 8, spark: [phi] } }),
+      shown({
+        nodes: new Map([['x', { ...node, status: statusOf({ state }) }]]),
+        strips: new Map([[cluster.status.id, [{ from: 0, to: phi, level: 'healthy' }]]]),
+      }),
+      'en',
+    );
+  assert.deepEqual(rowAt(1, 'up'), rowAt(2, 'up'));
+  assert.equal(rowAt(4, 'suspect').summary.mostSuspect?.node, 'x');
 });
 
 /** Reverses the text after it, so that a name can pretend to be another one. */

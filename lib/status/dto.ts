@@ -109,9 +109,11 @@ const degradedIn = (nodes: readonly NodeStatus[]): { degradedNodes?: number } =>
   return length === 0 ? {} : { degradedNodes: length };
 };
 
+export type Strips = Pick<ReadonlyMap<ClusterId, readonly StripSegment[]>, 'get'>;
+
 /** The state of the clusters, with their recent levels. */
 export interface ClustersState extends Subjects {
-  readonly strips: ReadonlyMap<ClusterId, readonly StripSegment[]>;
+  readonly strips: Strips;
 }
 
 const membersOf = ({ status }: LiveCluster, { nodes }: Pick<State, 'nodes'>): LiveNode[] =>
@@ -138,9 +140,9 @@ const diagnosisDto = ({ diagnosed, next }: Explanation, lang: Lang): ClusterRowD
         isQuiet: diagnosed.every(({ isQuiet }) => isQuiet === true),
       };
 
-export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto => {
+const rowDto = (cluster: LiveCluster, shown: Subjects, lang: Lang, strips: Strips): ClusterRowDto => {
   const { status } = cluster;
-  const { at, places, strips } = shown;
+  const { at, places } = shown;
   const nodeOf: NodeLookup = (id) => shown.nodes.get(id)?.status;
   const cutOff = cutOffIn(status, (node) => stateOf(node, shown));
   const explanation = explain(status, nodeOf);
@@ -233,6 +235,17 @@ export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: 
       })),
     },
   };
+};
+
+export const clusterRowDto = (cluster: LiveCluster, shown: ClustersState, lang: Lang): ClusterRowDto =>
+  rowDto(cluster, shown, lang, shown.strips);
+
+export const NO_STRIPS: Strips = new Map();
+
+/** A row for the pages, which draw no strip, and φ only while a member is suspect. So that of a calm cluster doesn't change. */
+export const briefRowDto = (cluster: LiveCluster, subjects: Subjects, lang: Lang): ClusterRowDto => {
+  const isSuspect = membersOf(cluster, subjects).some(({ status }) => status.state === 'suspect');
+  return rowDto(isSuspect ? cluster : { ...cluster, mostSuspect: null }, subjects, lang, NO_STRIPS);
 };
 
 /** Names of topics and queues come from their users. */

@@ -9,16 +9,16 @@ import type { Ms } from '#lib/model/time.ts';
 import { titleIn } from '#lib/model/titles.ts';
 import type { Naming, Titles } from '#lib/model/titles.ts';
 
-import { clusterDto, clusterRowDto, nodeDto, nodeRowDto } from './dto.ts';
+import { briefRowDto, clusterDto, clusterRowDto, NO_STRIPS, nodeDto, nodeRowDto } from './dto.ts';
 import type { ClustersState } from './dto.ts';
 import { statusDto } from './monitor-dto.ts';
 import { sortClusters } from './read.ts';
-import type { StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
+import type { ClusterRowDto, NodeRowDto, StatusDto, StreamDelta, StreamSnapshot } from './schema.ts';
 import type { StatusServices } from './services.ts';
 import { snapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 import { liveStrips } from './strips.ts';
-import { statusOfNode } from './subjects.ts';
+import { remembered, statusOfNode } from './subjects.ts';
 import type { Subjects } from './subjects.ts';
 
 const STRIPS_MS: Ms = 10_000;
@@ -27,9 +27,11 @@ const STATUS_MS: Ms = 1000;
 const QUIET_MS: Ms = 2000;
 const SUSPICION_MS: Ms = 1000;
 
-/** The scope of a stream, parsed from `scope=overview,cluster:<id>,node:<id>,nodes:<ids joined by +>`. */
+/** The scope of a stream, parsed from `scope=overview,brief,cluster:<id>,node:<id>,nodes:<ids joined by +>`. */
 interface Scope {
   readonly overview: boolean;
+  /** See `briefRowDto`. */
+  readonly isBrief: boolean;
   readonly cluster: string | null;
   readonly node: string | null;
   /** Only these nodes. Null: all nodes for an overview or a cluster, otherwise only `node`. */
@@ -37,10 +39,11 @@ interface Scope {
 }
 
 export const parseScope = (text: string): Scope => {
-  let scope: Scope = { overview: false, cluster: null, node: null, nodes: null };
+  let scope: Scope = { overview: false, isBrief: false, cluster: null, node: null, nodes: null };
   for (const part of text.split(',')) {
     const [kind = '', id = ''] = [part.slice(0, part.indexOf(':') >>> 0), part.slice(part.indexOf(':') + 1)];
     if (part === 'overview') scope = { ...scope, overview: true };
+    else if (part === 'brief') scope = { ...scope, isBrief: true };
     else if (kind === 'cluster') scope = { ...scope, cluster: id };
     else if (kind === 'node') scope = { ...scope, node: id };
     else if (kind === 'nodes') scope = { ...scope, nodes: new Set(id.split('+')) };
@@ -102,6 +105,12 @@ const isRowKept = (cluster: LiveCluster, now: ClustersState, before: ClustersSta
   (before.nodes === now.nodes ||
     cluster.status.members.every(({ node }) => before.nodes.get(node) === now.nodes.get(node)));
 
+/** The delta and the snapshot of one call share their rows. */
+interface Rows {
+  readonly node: (node: LiveNode) => NodeRowDto;
+  readonly cluster: (cluster: LiveCluster) => ClusterRowDto;
+}
+
 interface Frames {
   /** What changed since the previous call; null: nothing, and the previous delta is recent. */
   readonly delta: StreamDelta | null;
@@ -123,7 +132,7 @@ export const createFrames = (
   let statusAt = -Infinity;
   let sentStatus = '';
   let sentDetail = '';
-  let strips: ClustersState['strips'] = new Map();
+  let strips = NO_STRIPS;
   let stripsAt = -Infinity;
   let sent: ClustersState | null = null;
   let sentNaming: Naming | null = null;
@@ -145,7 +154,7 @@ export const createFrames = (
     return cluster === undefined ? null : clusterDto(cluster, shown, lang);
   };
 
-  const changedNodes = (subjects: Subjects, precise: boolean): StreamDelta => {
+  const changedNodes = (subjects: Subjects, rows: Rows, precise: boolean): StreamDelta => {
     const { at, nodes } = subjects;
     const statuses: NonNullable<StreamDelta['statuses']> = [];
     const compact: NonNullable<StreamDelta['n']> = [];
@@ -163,7 +172,7 @@ export const createFrames = (
       }
       if (before?.node === node && before.shape !== '') continue;
       const next = sentNode(node, at);
-      if (before?.shape !== next.shape) whole.push(nodeRowDto(node, subjects));
+      if (before?.shape !== next.shape) whole.push(rows.node(node));
       else if (
         before.key !== next.key ||
         (before.phi !== next.phi && (precise || at - before.at >= SUSPICION_MS))
@@ -190,10 +199,10 @@ export const createFrames = (
     };
   };
 
-  const changedClusters = (shown: ClustersState): Partial<StreamDelta> => {
+  const changedClusters = (shown: ClustersState, { cluster: rowOf }: Rows): Partial<StreamDelta> => {
     const rows = (scope.overview ? [...shown.clusters.values()] : []).flatMap((cluster) => {
       if (isRowKept(cluster, shown, sent)) return [];
-      const row = clusterRowDto(cluster, shown, lang);
+      const row = rowOf(cluster);
       const text = lasting(row);
       if (sentClusters.get(row.id) === text) return [];
       sentClusters.set(row.id, text);
@@ -226,7 +235,7 @@ export const createFrames = (
     const now = snapshot(engine, null);
     const state = await now.subjects();
     const { at } = state;
-    if (at - stripsAt >= STRIPS_MS) {
+    if (!scope.isBrief && at - stripsAt >= STRIPS_MS) {
       stripsAt = at;
       strips = await liveStrips(engine, state);
     }
@@ -240,7 +249,11 @@ export const createFrames = (
     const naming = engine.naming();
     const isRenamed = naming !== sentNaming;
     if (isRenamed) forgetTitled(naming.titles, (sentNaming ?? naming).titles);
-    const delta = { ...changedNodes(shown, withSnapshot), ...changedClusters(shown) };
+    const rows: Rows = {
+      node: remembered((node) => nodeRowDto(node, shown)),
+      cluster: remembered((cluster) => (scope.isBrief ? briefRowDto : clusterRowDto)(cluster, shown, lang)),
+    };
+    const delta = { ...changedNodes(shown, rows, withSnapshot), ...changedClusters(shown, rows) };
     if (isRenamed) delta.naming = sentNaming = naming;
     const [detailText, statusText] = [detail === null ? sentDetail : lasting(detail), lasting(status)];
     if (detail !== null && detailText !== sentDetail) delta.node = detail;
@@ -255,14 +268,10 @@ export const createFrames = (
             at: iso(at),
             status,
             naming,
-            clusters: (scope.overview ? sortClusters(shown) : []).map((cluster) =>
-              clusterRowDto(cluster, shown, lang),
-            ),
+            clusters: (scope.overview ? sortClusters(shown) : []).map(rows.cluster),
             cluster: wholeCluster(shown),
             node: detail,
-            nodes: [...state.nodes.values()]
-              .filter((node) => inScope(node.status.id))
-              .map((node) => nodeRowDto(node, shown)),
+            nodes: [...state.nodes.values()].filter((node) => inScope(node.status.id)).map(rows.node),
           }
         : null,
     };

@@ -1,7 +1,9 @@
 import 'server-only';
 
+import type { State } from '#lib/detection/api/state.ts';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
+import type { NodeStatus } from '#lib/events/projection.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { currentTitles, iso } from '#lib/http/dto.ts';
 import { mapInTurns } from '#lib/http/in-turns.ts';
@@ -18,7 +20,15 @@ import { countStatuses, statusRank } from '#lib/model/status.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { namesBy } from '#lib/model/titles.ts';
 
-import { clusterDto, clusterRowDto, countStates, nodeDto, nodeRowDto, replicationGroupDto } from './dto.ts';
+import {
+  briefRowDto,
+  clusterDto,
+  clusterRowDto,
+  countStates,
+  nodeDto,
+  nodeRowDto,
+  replicationGroupDto,
+} from './dto.ts';
 import type { ClustersState } from './dto.ts';
 import { heartbeatTargetDto, statusDto } from './monitor-dto.ts';
 import type {
@@ -59,11 +69,13 @@ const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
 };
 
 /** Worst first, then by name, so that the order is stable. */
-export const sortClusters = (subjects: Subjects): LiveCluster[] =>
-  Array.from(subjects.clusters.values(), (cluster) => ({
-    cluster,
-    ...statusOfCluster(subjects, cluster.status),
-  }))
+export const sortClusters = (
+  subjects: Subjects,
+  isWanted: (id: string) => boolean = () => true,
+): LiveCluster[] =>
+  [...subjects.clusters.values()]
+    .filter(({ status }) => isWanted(status.id))
+    .map((cluster) => ({ cluster, ...statusOfCluster(subjects, cluster.status) }))
     .sort(
       (a, b) =>
         statusRank(a.status) - statusRank(b.status) ||
@@ -72,14 +84,24 @@ export const sortClusters = (subjects: Subjects): LiveCluster[] =>
     )
     .map(({ cluster }) => cluster);
 
-export const countClusters = async (): Promise<number> =>
-  (await snapshot(live(), null).state()).clusters.size;
+export const readState = (at: Ms | null): Promise<State> => snapshot(live(), at).state();
 
-export const readClusters = async ({ lang, at = null }: ReadOptions): Promise<ClustersDto> => {
+/** The rows that pages begin with; null: there are more than `most`. */
+export const readBriefClusters = async (lang: Lang, most: number): Promise<ClustersDto | null> => {
+  if ((await readState(null)).clusters.size > most) return null;
+  const shown = await snapshot(live(), null).subjects();
+  return { at: iso(shown.at), clusters: sortClusters(shown).map((each) => briefRowDto(each, shown, lang)) };
+};
+
+export const readClusters = async (
+  { lang, at = null }: ReadOptions,
+  isWanted: (id: string) => boolean = () => true,
+): Promise<ClustersDto> => {
   const shown = await readClustersState(at);
+  const wanted = sortClusters(shown, isWanted);
   return {
     at: iso(shown.at),
-    clusters: await mapInTurns(sortClusters(shown), (cluster) => clusterRowDto(cluster, shown, lang)),
+    clusters: await mapInTurns(wanted, (each) => clusterRowDto(each, shown, lang)),
   };
 };
 
@@ -104,7 +126,7 @@ export const readReplicationGroups = async (
 ): Promise<ReplicationGroupsDto> => {
   const from = cursor ?? 0;
   const query = { cluster, state: filter, name: q, sort: sort ?? 'worst', from, limit };
-  const state = await snapshot(live(), null).state();
+  const state = await readState(null);
   if (!state.clusters.has(cluster)) throw new Problem('not-found', `no cluster is called "${cluster}"`);
   const none = { observedAt: state.at, found: 0, groups: [] };
   const page = (await live().detection.groups(query)) ?? none;
@@ -122,6 +144,7 @@ export interface NodeQuery extends ReadOptions {
   readonly state?: NodeState | null;
   readonly zone?: string | null;
   readonly q?: string | null;
+  readonly isWanted?: (node: NodeStatus) => boolean;
   readonly sort?: (typeof SORT_NAMES)[number] | null;
   readonly limit?: number;
   readonly cursor?: number | null;
@@ -147,6 +170,7 @@ export const readNodes = async (query: NodeQuery): Promise<NodesDto> => {
   const nameOf = namesBy(currentTitles());
   const matching = [...shown.nodes.values()].filter(
     ({ status, clusters }) =>
+      (query.isWanted?.(status) ?? true) &&
       (query.cluster == null || clusters.some((membership) => membership.id === query.cluster)) &&
       (query.state == null || status.state === query.state) &&
       (query.zone == null || status.labels.zone === query.zone) &&
@@ -192,7 +216,7 @@ export const readTimeline = async (query: TimelineQuery): Promise<TimelineDto> =
         from: iso(segment.from),
         to: iso(segment.to),
         value: segment.value,
-        detail: structuredClone(segment.detail) as TimelineDto['lanes'][number]['segments'][number]['detail'], // readonly JSON to plain JSON
+        detail: segment.detail as TimelineDto['lanes'][number]['segments'][number]['detail'], // readonly JSON to plain JSON
       })),
     })),
   };

@@ -267,6 +267,12 @@ test('the timeline and the strip of a cluster show the outage', async () => {
   assert.ok(valuesOf('kv').includes('lost'), valuesOf('kv').join());
   assert.ok(valuesOf('kv-2').includes('down'), valuesOf('kv-2').join());
   assert.ok(!valuesOf('kv-3').includes('down'), valuesOf('kv-3').join());
+  const named = await read(TimelineSchema, 'GET /api/timeline?clusters=nobody,kv');
+  assert.deepEqual(
+    named.lanes.map(({ subject, segments }) => [subject, segments.map(({ value }) => value)]),
+    [['kv', valuesOf('kv')]],
+  );
+  assert.deepEqual((await read(TimelineSchema, 'GET /api/timeline?clusters=nobody')).lanes, []);
   const merged = await read(TimelineSchema, 'GET /api/timeline?kinds=state&merge=worst');
   assert.equal(merged.lanes.length, 1);
   assert.ok(merged.lanes[0]?.segments.some(({ value }) => value === 'down'));
@@ -350,6 +356,7 @@ test('a wrong parameter is named with what it may be, and nothing is found under
     ['GET /api/clusters?at=1', 400, 'bad-request', 'at: "1" isn’t a valid time. Example: 2026-'],
     ['GET /api/clusters?at=2026-02-30T00:00:00Z', 400, 'bad-request', 'isn’t a valid time'],
     ['GET /api/clusters?at=9999-12-31T23:59:59Z', 400, 'bad-request', 'is in the future'],
+    ['GET /api/timeline?clusters=kv&kinds=state', 400, 'bad-request', 'clusters: '],
     ['GET /api/timeline?merge=worst', 400, 'bad-request', 'merge: '],
     [
       'GET /api/timeline?from=2026-01-02T00:00:00Z&to=2026-01-01T00:00:00Z',

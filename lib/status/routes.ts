@@ -62,10 +62,7 @@ export const stateRoutes = [
     query: { ...LANG, ...AT },
     isBatched: true,
     answer: ClustersSchema,
-    handle: async ({ query, lang }) => {
-      const { at, clusters } = await readClusters({ lang, at: query.at });
-      return { at, clusters: clusters.filter(({ id }) => mayRead([id])) };
-    },
+    handle: ({ query, lang }) => readClusters({ lang, at: query.at }, (id) => mayRead([id])),
   }),
   route('get /api/clusters/{cluster}', {
     summary: 'One cluster, whole',
@@ -159,6 +156,7 @@ export const stateRoutes = [
       from: instant('from this instant; absent: six hours before the end'),
       to: instant('to this instant; absent: `at`, else now'),
       cluster: text('only of this cluster'),
+      clusters: text('only the levels of these clusters, joined by commas'),
       node: text('only of this node'),
       kinds: choices(
         LANE_KINDS,
@@ -167,8 +165,10 @@ export const stateRoutes = [
       merge: choice(['worst'], '`worst`: one lane a kind, of the worst that stood and on how many'),
     },
     answer: TimelineSchema,
-    handle: async ({ query: { at, from, to, cluster, node, kinds, merge } }) => {
-      const wanted = kinds ?? ['level', 'state', 'role'];
+    handle: async ({ query: { at, from, to, cluster, clusters, node, kinds, merge } }) => {
+      const wanted = kinds ?? (clusters === null ? ['level', 'state', 'role'] : ['level']);
+      if (clusters !== null && wanted.join() !== 'level')
+        throw new Problem('bad-request', 'clusters: only for the kind level', 'clusters');
       if (merge !== null && wanted.includes('role'))
         throw new Problem('bad-request', 'merge: no role is worse than another', 'merge');
       const end = to ?? at ?? Date.now();
@@ -176,6 +176,7 @@ export const stateRoutes = [
         from: from ?? end - SIX_HOURS_MS,
         to: end,
         cluster,
+        clusters: clusters?.split(','),
         node,
         kinds: LANE_KINDS.filter((kind) => wanted.includes(kind)),
         merged: merge !== null,
@@ -193,7 +194,9 @@ export const stateRoutes = [
       'Live: a snapshot, committed events, and what changed. 503 with Retry-After while 200 streams are open',
     query: {
       ...LANG,
-      scope: text('overview, cluster:<id>, node:<id>, nodes:<ids joined by +>, joined by commas'),
+      scope: text(
+        'overview, cluster:<id>, node:<id>, nodes:<ids joined by +>, joined by commas; with brief, clusters have no strip, and mostSuspect only while a member is suspect',
+      ),
       lastEventId: text('resume after this event, where the Last-Event-ID header cannot be set'),
     },
     answer: 'text/event-stream',

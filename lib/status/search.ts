@@ -10,7 +10,7 @@ import { placeOf } from '#lib/model/clusters/place.ts';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { namesBy } from '#lib/model/titles.ts';
 
-import { readClusters, readNodes } from './read.ts';
+import { readClusters, readNodes, readState } from './read.ts';
 import { searchHelp } from './search-help.ts';
 import { SearchSchema } from './search-schema.ts';
 import type { SearchDto } from './search-schema.ts';
@@ -23,6 +23,8 @@ export const SEARCH_QUERY = {
   limit: count(6, 100, 'how many hits of each kind at most'),
 };
 
+type Texts = readonly (string | null | undefined)[];
+
 /**
  * Finds what contains all words of a search. What another thread can’t answer in time is left out, so that nodes and
  * clusters are always found.
@@ -30,18 +32,26 @@ export const SEARCH_QUERY = {
 export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY>): Promise<SearchDto> => {
   const words = q ?? '';
   const all = { lang, at, limit: 1000, cursor: null, cluster: null };
-  const found = <T>(all: readonly T[], textsOf: (each: T) => readonly (string | null | undefined)[]): T[] =>
-    all
-      .filter((each) =>
-        matchesAll(
-          words,
-          textsOf(each).filter((text) => text != null),
-        ),
-      )
-      .slice(0, limit);
+  const matches = (texts: Texts): boolean =>
+    matchesAll(
+      words,
+      texts.filter((text) => text != null),
+    );
+  const found = <T>(all: readonly T[], textsOf: (each: T) => Texts): T[] =>
+    all.filter((each) => matches(textsOf(each))).slice(0, limit);
+  const state = await readState(at);
+  const naming = live().naming();
+  const nameOf = namesBy(naming.titles);
   const [{ clusters }, { nodes }, alerts, incidents, rules, services] = await Promise.all([
-    readClusters({ lang, at }),
-    readNodes({ at, lang, limit: Infinity }),
+    readClusters({ lang, at }, (id) =>
+      matches([id, nameOf('cluster', id), state.clusters.get(id)?.status.system]),
+    ),
+    readNodes({
+      at,
+      lang,
+      limit,
+      isWanted: ({ id, name, labels }) => matches([id, name, nameOf('node', id), ...Object.values(labels)]),
+    }),
     promptOr(
       readAlerts({ ...all, state: null, incident: null, q, limit }).then((read) => read.alerts),
       [],
@@ -58,9 +68,7 @@ export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY
     ),
     promptOr(live().infrastructure.find(at, words, limit), []),
   ]);
-  const naming = live().naming();
-  const hosts = new Set(nodes.flatMap((node) => placeOf(node).host ?? []));
-  const nameOf = namesBy(naming.titles);
+  const hosts = new Set([...state.nodes.values()].flatMap(({ status }) => placeOf(status).host ?? []));
   return SearchSchema.parse({
     checks: found(
       Object.entries(naming.checks).flatMap(([id, { url }]) => (url === null ? [] : { id, url })),
@@ -70,8 +78,8 @@ export const search = async ({ q, at, lang, limit }: QueryOf<typeof SEARCH_QUERY
       Array.from(hosts, (id) => ({ id })),
       ({ id }) => [id, nameOf('host', id)],
     ),
-    clusters: found(clusters, ({ id, title, system }) => [id, title, system]),
-    nodes: found(nodes, ({ id, name, title, labels }) => [id, name, title, ...Object.values(labels)]),
+    clusters: clusters.slice(0, limit),
+    nodes,
     incidents: found(incidents, ({ id, owner, acknowledgedBy, news }) => [
       `#${id}`,
       owner,

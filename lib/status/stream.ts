@@ -64,7 +64,7 @@ const createFeed = (engine: StatusServices, scope: string, lang: Lang, onEnd: ()
   const sendFrames = async (ready: readonly Subscriber[]): Promise<void> => {
     const joining = [...subscribers].filter(({ hasSnapshot }) => !hasSnapshot);
     const { delta, snapshot } = await nextFrames(joining.length > 0);
-    if (delta !== null) send(ready, `event: delta\ndata: ${JSON.stringify(delta)}\n\n`);
+    if (delta !== null && ready.length > 0) send(ready, `event: delta\ndata: ${JSON.stringify(delta)}\n\n`);
     if (snapshot === null) return;
     const data = JSON.stringify(snapshot);
     send(joining, `event: snapshot\ndata: ${data}\n\n`);

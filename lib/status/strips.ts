@@ -5,21 +5,18 @@ import type { Lane } from '#lib/events/lane.ts';
 import { promptOr } from '#lib/http/prompt.ts';
 import type { Ms } from '#lib/model/time.ts';
 import { LEVELS } from '#lib/model/clusters/node.ts';
-import type { ClusterId, Level } from '#lib/model/clusters/node.ts';
+import type { Level } from '#lib/model/clusters/node.ts';
 
-import type { StripSegment } from './dto.ts';
+import { NO_STRIPS } from './dto.ts';
+import type { Strips, StripSegment } from './dto.ts';
 import type { StatusServices } from './services.ts';
 
-type Strips = ReadonlyMap<ClusterId, readonly StripSegment[]>;
 type History = { readonly history: Pick<StatusServices['history'], 'timeline' | 'recentLevels'> };
 
 const SIX_HOURS_MS = 6 * 3_600_000;
 const KEPT_MS = 30_000;
 
 const isLevel = (value: string): value is Level => LEVELS.some((level) => level === value);
-
-/** For while the store is loading or busy. */
-const NO_STRIPS: Strips = new Map();
 
 const stripsOf = (lanes: readonly Lane[]): Strips =>
   new Map(
@@ -69,7 +66,11 @@ export const liveStrips = async (
     to: to === last.at ? at : to,
     level,
   });
-  return new Map(
-    last.strips.entries().map(([id, strip]) => [id, strip.filter(({ to }) => to > start).map(moved)]),
-  );
+  return {
+    get: (id) =>
+      last.strips
+        .get(id)
+        ?.filter(({ to }) => to > start)
+        .map(moved),
+  };
 };

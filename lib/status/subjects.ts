@@ -18,7 +18,9 @@ export interface Subjects extends Pick<State, 'at' | 'nodes' | 'clusters'> {
 }
 
 /** Remembers a result for as long as its argument lives: the rows of all clusters and nodes ask about the same one. */
-const remembered = <Key extends object, Value>(compute: (key: Key) => Value): ((key: Key) => Value) => {
+export const remembered = <Key extends object, Value>(
+  compute: (key: Key) => Value,
+): ((key: Key) => Value) => {
   const known = new WeakMap<Key, Value>();
   return (key) => {
     const value = known.get(key) ?? compute(key);

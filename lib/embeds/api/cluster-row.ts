@@ -6,7 +6,7 @@ import { embedProblem } from './options.ts';
 
 /** The cluster named in the URL. The name is optional if there is only one cluster. */
 export const rowOf = async (options: EmbedOptions): Promise<ClusterRowDto> => {
-  const { clusters } = await readClusters(options);
+  const { clusters } = await readClusters(options, (id) => id === (options.cluster ?? id));
   const id = options.cluster ?? (clusters.length === 1 ? clusters[0]?.id : undefined);
   if (id === undefined) throw embedProblem('bad-request', 'name-cluster', {}, options.lang, 'cluster');
   const row = clusters.find((cluster) => cluster.id === id);

@@ -281,7 +281,9 @@ const readSuspicion = async (options: EmbedOptions): Promise<EmbedOf<'suspicion'
     throw embedProblem('not-found', 'unknown-node', { name: options.node }, options.lang, 'node');
   const node = await readNode(options.node, readOptions(options));
   const { suspicion, certainty } = node;
-  const { clusters } = await readClusters(readOptions(options));
+  const { clusters } = await readClusters(readOptions(options), (id) =>
+    node.clusters.some((own) => own.id === id),
+  );
   return {
     ...common,
     headline: headlineDto(

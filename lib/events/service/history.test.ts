@@ -111,6 +111,7 @@ test('the status at any past time is that of all events until then, wherever the
     { node: 'n4', cluster: null, kinds: ['state'] },
     { node: null, cluster: 'kv', kinds: ['level', 'role'] },
     { node: 'n4', cluster: 'kv', kinds: ['state'] },
+    { node: null, cluster: null, clusters: ['kv', 'other', 'kv'], kinds: ['level'] },
   ] as const) {
     const query = { from: 0, to: 20_000, ...subject };
     assert.deepEqual((await history.timeline(query)).lanes, timeline(reduceAll([]), LOG, query).lanes);

@@ -4,7 +4,7 @@ import type { Lane } from '#lib/events/lane.ts';
 import { emptyProjection, projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
 import type { Projection, ProjectionJson } from '#lib/events/projection.ts';
 import { reduceAll } from '#lib/events/reduce.ts';
-import { GAP_KINDS, kindsThatMove, lanesOf, limited, subjectOf, timeline } from '#lib/events/timeline.ts';
+import { GAP_KINDS, kindsThatMove, lanesOf, limited, subjectsOf, timeline } from '#lib/events/timeline.ts';
 import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { EVENT_KINDS } from '#lib/model/event.ts';
 import type { Event } from '#lib/model/event.ts';
@@ -48,18 +48,19 @@ export const createHistoryReads = (stored: StateReader, recent = recentQueries()
       ? { projection: emptyProjection, id: '0' }
       : { projection: projectionFromJson(checkpoint.projection), id: checkpoint.eventId };
   };
-  const projectionAt = async (at: Ms): Promise<Projection> => {
+  /** @param cluster only this one is brought up to that time */
+  const projectionAt = async (at: Ms, cluster: string | null = null): Promise<Projection> => {
     const from = await start(at);
     // The few events that retention has kept don't tell the state of their time.
     if (from.id === '0' && (await reader.deletedUntil()) !== null) return emptyProjection;
-    return reduceAll(await reader.eventsUntil(from.id, at), from.projection);
+    return reduceAll(await reader.eventsUntil(from.id, at, [], { cluster, node: null }), from.projection);
   };
   const eventsOfLanes = async (after: string, query: TimelineQuery): Promise<Event[]> => {
-    const [kinds, subject] = [kindsThatMove(query), subjectOf(query)];
-    if (subject === null) return reader.eventsUntil(after, query.to, kinds);
-    const own = await reader.eventsUntil(after, query.to, kinds, subject);
+    const [kinds, subjects] = [kindsThatMove(query), subjectsOf(query)];
+    if (subjects === null) return reader.eventsUntil(after, query.to, kinds);
+    const own = await Promise.all(subjects.map((each) => reader.eventsUntil(after, query.to, kinds, each)));
     const gaps = await reader.eventsUntil(after, query.to, GAP_KINDS);
-    return [...own, ...gaps].sort((a, b) => Number(a.id) - Number(b.id));
+    return [...own.flat(), ...gaps].sort((a, b) => Number(a.id) - Number(b.id));
   };
   const replay = async <T>(
     query: TimelineQuery,
@@ -97,7 +98,7 @@ export const createHistoryReads = (stored: StateReader, recent = recentQueries()
     const hasTooManyAlerts = wanted.kinds.includes('alert') && (await hasTooMany(from, to));
     const kinds = wanted.kinds.filter((kind) => kind !== 'alert' || !hasTooManyAlerts);
     const query = { ...wanted, from, kinds };
-    const key = JSON.stringify([to - wanted.from, cluster, node, kinds, wanted.merged]);
+    const key = JSON.stringify([to - wanted.from, cluster, wanted.clusters, node, kinds, wanted.merged]);
     const drawn = isRepeated ? limited(await continued(key, query), query) : await replay(query, timeline);
     return { ...drawn, hasTooManyAlerts };
   };
@@ -105,7 +106,7 @@ export const createHistoryReads = (stored: StateReader, recent = recentQueries()
     ...reader,
     readEvents: async (filter, ...page) => {
       if (filter.cluster === null) return reader.readEvents(filter, ...page);
-      const { clusters } = await projectionAt(filter.to ?? Number.MAX_SAFE_INTEGER);
+      const { clusters } = await projectionAt(filter.to ?? Number.MAX_SAFE_INTEGER, filter.cluster);
       const clusterNodes = clusters.get(filter.cluster)?.members.map(({ node }) => node) ?? [];
       return reader.readEvents({ ...filter, clusterNodes }, ...page);
     },

@@ -15,9 +15,9 @@ import { live } from './services.ts';
 
 const PATIENCE_MS: Ms = 3000;
 
-const readStates = async ({ showsLostRedundancy }: StatusPage): Promise<Observed['states']> => {
+const readStates = async ({ showsLostRedundancy, components }: StatusPage): Promise<Observed['states']> => {
   const [{ clusters }, { monitor }] = await Promise.all([
-    readClusters({ lang: 'en' }),
+    readClusters({ lang: 'en' }, (id) => components.some(({ cluster }) => cluster === id)),
     readStatus({ lang: 'en' }),
   ]);
   return new Map(
@@ -41,9 +41,9 @@ const readHistory = (
   const key = JSON.stringify([id, version, components.map(({ cluster }) => states.get(cluster))]);
   const known = histories.get(key);
   if (known !== undefined) return known;
-  const to = Date.now();
+  const [to, clusters] = [Date.now(), components.map(({ cluster }) => cluster)];
   const history = live()
-    .history.timeline({ from: firstDay(to, days), to, cluster: null, node: null, kinds: ['level'] })
+    .history.timeline({ from: firstDay(to, days), to, clusters, cluster: null, node: null, kinds: ['level'] })
     .then(({ lanes }) => ({ to, lanes }));
   histories.set(key, history);
   return history;

@@ -11,23 +11,26 @@ import type { Text } from '#lib/model/text.ts';
 
 const hasPeers = ({ quorum }: ClusterRowDto): boolean => (quorum?.voters ?? 0) > 1;
 
-/** Sorts clusters worst first. Within a status, those with a worse verdict or a diagnosis come first, then those with several voters. */
+/** Within a status, those with a worse verdict or a diagnosis come first, then those with several voters. */
+const byStatus = (a: ClusterRowDto, b: ClusterRowDto): number =>
+  statusRank(a.status) - statusRank(b.status) ||
+  verdictRank(a.verdict) - verdictRank(b.verdict) ||
+  Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
+  Number(!hasPeers(a)) - Number(!hasPeers(b)) ||
+  Number(a.quorum === null) - Number(b.quorum === null) ||
+  compareNaturally(a.title ?? a.name, b.title ?? b.name);
+
+const byVerdict = (a: ClusterRowDto, b: ClusterRowDto): number =>
+  verdictRank(a.verdict) - verdictRank(b.verdict) ||
+  Number(hasNews(b)) - Number(hasNews(a)) ||
+  byStatus(a, b);
+
 export const worstFirst = (clusters: readonly ClusterRowDto[]): ClusterRowDto[] =>
-  clusters.toSorted(
-    (a, b) =>
-      statusRank(a.status) - statusRank(b.status) ||
-      verdictRank(a.verdict) - verdictRank(b.verdict) ||
-      Number(a.verdict.diagnosis === null) - Number(b.verdict.diagnosis === null) ||
-      Number(!hasPeers(a)) - Number(!hasPeers(b)) ||
-      Number(a.quorum === null) - Number(b.quorum === null) ||
-      compareNaturally(a.title ?? a.name, b.title ?? b.name),
-  );
+  clusters.toSorted(byStatus);
 
 /** The cluster with the worst verdict, which a headline tells of beside the critical alerts. */
 export const worstVerdict = (clusters: readonly ClusterRowDto[]): ClusterRowDto | undefined =>
-  worstFirst(clusters).sort(
-    (a, b) => verdictRank(a.verdict) - verdictRank(b.verdict) || Number(hasNews(b)) - Number(hasNews(a)),
-  )[0];
+  clusters.reduce((worst, each) => (worst && byVerdict(worst, each) <= 0 ? worst : each), clusters[0]);
 
 /** Whether the verdict on a cluster says that something is wrong. */
 export const hasNews = ({ verdict }: ClusterRowDto): boolean =>
@@ -35,6 +38,10 @@ export const hasNews = ({ verdict }: ClusterRowDto): boolean =>
 
 /** Whether a cluster must be listed even if others are left out. */
 export const standsOut = (cluster: ClusterRowDto): boolean => !isWell(cluster.status) || hasNews(cluster);
+
+/** Whether it stands out, or an alert fires for it. */
+export const needsLook = (cluster: ClusterRowDto): boolean =>
+  standsOut(cluster) || cluster.summary.firing.critical + cluster.summary.firing.warning > 0;
 
 /** The number of its nodes. */
 export const sizeOf = ({ summary }: ClusterRowDto): number =>
@@ -68,9 +75,7 @@ export const kindsOf = (all: readonly ClusterRowDto[], exporters: readonly strin
   const isOfHosts = (cluster: ClusterRowDto): boolean =>
     byCluster.get(cluster.id)?.length === sizeOf(cluster);
   const kinds = Object.groupBy(all, (cluster): keyof Kinds => {
-    const { critical, warning } = cluster.summary.firing;
-    const isCalm = !standsOut(cluster) && critical + warning === 0;
-    if (isCalm && isOfHosts(cluster)) return 'hosts';
+    if (!needsLook(cluster) && isOfHosts(cluster)) return 'hosts';
     return isCheck(cluster) ? 'checks' : 'clusters';
   });
   return { clusters: [], checks: [], ...kinds, hosts: all.filter(isOfHosts) };

@@ -183,7 +183,7 @@ const join = (lang: Lang): (() => void) => {
 
 /** Opens a stream for this tab only. Browsers reconnect after a broken connection, but not after a rejection. */
 const openStream = (lang: Lang): (() => void) => {
-  const source = new EventSource(withBasePath(`/api/stream?scope=overview&lang=${lang}`));
+  const source = new EventSource(withBasePath(`/api/stream?scope=overview,brief&lang=${lang}`));
   let leave = (): void => source.close();
   source.onerror = () => {
     const rejected = source.readyState === EventSource.CLOSED;

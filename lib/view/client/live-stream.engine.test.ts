@@ -56,7 +56,7 @@ test('a page follows the stream, says when it is lost, and goes on when it is ba
   let changes = 0;
   const leave = subscriptions.zh(() => (changes += 1));
   await state('a stream', () => open.size === 1);
-  assert.deepEqual(asked, ['/api/stream?scope=overview&lang=zh']);
+  assert.deepEqual(asked, ['/api/stream?scope=overview,brief&lang=zh']);
   const another = subscriptions.zh(() => undefined);
   send('snapshot', snapshot);
   await state('the snapshot', () => latest().connected);

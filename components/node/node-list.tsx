@@ -4,7 +4,6 @@ import { useRef, useState } from 'react';
 
 import { useChecksByNode } from '#components/checks/use-checks.ts';
 import { EmbedButton } from '#components/actions/snippet-dialog.tsx';
-import { Button } from '#components/marks/button.tsx';
 import { Flags, StatusMark } from '#components/marks/state.tsx';
 import { Table } from '#components/marks/table.tsx';
 import { useHostNames } from '#components/services/use-host-names.ts';
@@ -13,6 +12,7 @@ import { nodeHref } from '#components/shell/hrefs.ts';
 import { Link } from '#components/shell/link.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
 import { useEarlyText } from '#components/shell/use-early-text.ts';
+import { usePaged } from '#components/shell/use-paged.tsx';
 import { useRowKeys } from '#components/shell/use-row-keys.ts';
 import { useTimes } from '#components/shell/use-times.ts';
 import { SuspicionExplanation } from '#components/suspicion/explanation.tsx';
@@ -25,8 +25,6 @@ import type { NodeRowDto } from '#lib/status/schema.ts';
 import { isDated, nodesHeadline } from '#lib/status/summaries/node.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
-const PAGE = 50;
-
 /** Every node, worst first. */
 export const NodeList = () => {
   const t = useTranslations();
@@ -38,26 +36,28 @@ export const NodeList = () => {
   const { nodes } = snapshot;
   const hostName = useHostNames();
   const [word, setWord] = useState('');
-  const [shown, setShown] = useState(PAGE);
   const field = useRef<HTMLInputElement>(null);
   useRowKeys('tr[data-node] a', field);
   useEarlyText(field, word, setWord);
   const all: NodeRowDto[] = [...nodes.values()];
   const found = all
-    .filter(({ id, name, title = name, labels, status, clusters }) =>
-      matchesAll(word, [
-        name,
-        title,
-        checks.get(id)?.url ?? '',
-        t(STATUS_WORD[status]),
-        ...clusters.flatMap((each) => [each.id, nameOf('cluster', each.id)]),
-        ...Object.entries(labels).flatMap(([label, value]) => [`${label} ${value}`, `${label}="${value}"`]),
-      ]),
+    .filter(
+      ({ id, name, title = name, labels, status, clusters }) =>
+        word === '' ||
+        matchesAll(word, [
+          name,
+          title,
+          checks.get(id)?.url ?? '',
+          t(STATUS_WORD[status]),
+          ...clusters.flatMap((each) => [each.id, nameOf('cluster', each.id)]),
+          ...Object.entries(labels).flatMap(([label, value]) => [`${label} ${value}`, `${label}="${value}"`]),
+        ]),
     )
     .toSorted(
       (a, b) =>
         statusRank(a.status) - statusRank(b.status) || compareNaturally(a.title ?? a.name, b.title ?? b.name),
     );
+  const { shown, more } = usePaged(found);
   if (!hasNodes(snapshot)) return <div className="skeleton h-96" aria-label={t('ui.loading')} />;
   return (
     <>
@@ -72,9 +72,7 @@ export const NodeList = () => {
           value={word}
           onChange={(event) => setWord(event.target.value)}
         />
-        <span className="note">
-          {t('ui.of-count', { shown: Math.min(shown, found.length), count: found.length })}
-        </span>
+        <span className="note">{t('ui.of-count', { shown: shown.length, count: found.length })}</span>
         <SuspicionExplanation className="ml-auto" />
         <EmbedButton panel="suspicion" />
       </div>
@@ -88,7 +86,7 @@ export const NodeList = () => {
           ['ui.since', 'wide num'],
         ]}
       >
-        {found.slice(0, shown).map((node) => (
+        {shown.map((node) => (
           <tr key={node.id} data-node={node.id}>
             <td>
               <StatusMark status={node.status} />
@@ -119,11 +117,7 @@ export const NodeList = () => {
           </tr>
         ))}
       </Table>
-      {found.length > shown && (
-        <Button className="mt-3" onClick={() => setShown(shown + PAGE)}>
-          {t('ui.show-more', { count: Math.min(PAGE, found.length - shown) })}
-        </Button>
-      )}
+      {more}
     </>
   );
 };

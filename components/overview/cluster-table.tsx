@@ -24,7 +24,7 @@ import { Sentences } from '#components/summary/sentences.tsx';
 import { SuspicionBar } from '#components/suspicion/gauges.tsx';
 import { useTranslations, WithinCluster } from '#components/translations.tsx';
 import type { ClusterRowDto } from '#lib/status/schema.ts';
-import { hasNews, standsOut } from '#lib/status/summaries/clusters.ts';
+import { hasNews, needsLook } from '#lib/status/summaries/clusters.ts';
 import { openIncidentOf } from '#lib/status/summaries/incidents.ts';
 import { suspicionOf } from '#lib/status/summaries/suspicion.ts';
 
@@ -32,6 +32,8 @@ import { LevelHistory, useLevelLog } from './level-history.tsx';
 
 /** Further healthy clusters are folded away, so that the topology and the timeline stay on the first screen. */
 const SHOWN = 8;
+/** Of those in trouble, the worst. The button says how many others are. */
+const MAX_SHOWN = 50;
 
 interface RowProps {
   readonly cluster: ClusterRowDto;
@@ -258,18 +260,14 @@ export const ClusterTable = ({
 }) => {
   const t = useTranslations();
   const [isWhole, setWhole] = useState(false);
-  const log = useLevelLog(clusters);
   const hasConsensus = clusters.some(({ quorum, leader }) => quorum !== null || leader !== null);
-  const rows = clusters
-    .filter((cluster, i) => {
-      const { critical, warning } = cluster.summary.firing;
-      return isWhole || i < SHOWN || standsOut(cluster) || critical + warning > 0;
-    })
-    .map((cluster) => ({
-      cluster,
-      log,
-      isFirst: cluster === inHeadline,
-    }));
+  const shown = isWhole
+    ? clusters
+    : clusters.filter((cluster, i) => i < SHOWN || needsLook(cluster)).slice(0, MAX_SHOWN);
+  const log = useLevelLog(shown);
+  const rows = shown.map((cluster) => ({ cluster, log, isFirst: cluster === inHeadline }));
+  const count = clusters.length - shown.length;
+  const affected = clusters.filter(needsLook).length - shown.filter(needsLook).length;
   return (
     <div className="mb-5">
       <div className="max-lg:hidden">
@@ -298,9 +296,9 @@ export const ClusterTable = ({
           </WithinCluster>
         ))}
       </ul>
-      {rows.length < clusters.length && (
+      {count > 0 && (
         <Button className="ghost" onClick={() => setWhole(true)}>
-          {t('ui.more-healthy', { count: clusters.length - rows.length })}
+          {affected > 0 ? t('grid.more', { count, affected }) : t('ui.more-healthy', { count })}
         </Button>
       )}
     </div>

@@ -1,6 +1,6 @@
 'use client';
 
-import { Fragment } from 'react';
+import { Fragment, useState } from 'react';
 
 import { ForEditors } from '#components/accounts/rights.tsx';
 import { FoundClusters } from '#components/kubernetes/found-clusters.tsx';
@@ -16,9 +16,11 @@ import { Failure, showFailure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
+import { usePaged } from '#components/shell/use-paged.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { UnusedTitles } from './unused-titles.tsx';
-import { useLang, useTranslations } from '#components/translations.tsx';
+import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { address } from '#lib/view/api.ts';
 import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
 import type { TargetsDto } from '#lib/metrics/api/schema.ts';
@@ -70,6 +72,7 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
   const lang = useLang();
   const { now, since } = useTimes();
   const { isPast } = useInstant();
+  const { shown, more } = usePaged(targets);
   return (
     <div className="mb-6">
       <Table
@@ -83,7 +86,7 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
           ...(isPast ? ([['ui.samples', 'wide num']] as const) : []),
         ]}
       >
-        {targets.map((target) => (
+        {shown.map((target) => (
           <Fragment key={`${target.scrapePool} ${target.scrapeUrl} ${JSON.stringify(target.labels)}`}>
             <tr className={target.lastError === '' ? '' : 'has-why'} data-target={addressOf(target)}>
               <td>
@@ -115,6 +118,7 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
           </Fragment>
         ))}
       </Table>
+      {more}
     </div>
   );
 };
@@ -123,6 +127,7 @@ const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets']
   const lang = useLang();
   const { now, since } = useTimes();
   const { isPast } = useInstant();
+  const { shown, more } = usePaged(targets);
   return (
     <div className="mb-6">
       <Table
@@ -134,7 +139,7 @@ const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets']
           ['ui.took', 'wide num'],
         ]}
       >
-        {targets.map((target) => (
+        {shown.map((target) => (
           <Fragment key={`${target.job} ${target.node} ${target.url}`}>
             <tr className={target.lastError === null ? '' : 'has-why'}>
               <td>
@@ -163,6 +168,7 @@ const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets']
           </Fragment>
         ))}
       </Table>
+      {more}
     </div>
   );
 };
@@ -258,8 +264,14 @@ const OurselvesSection = () => {
   );
 };
 
+/** Only the first of a long list are shown, so they must be those that fail. */
+const rankOf = ({ state, lastError }: HeartbeatTargetsDto['targets'][number]): number =>
+  state === 'down' ? 0 : state !== 'up' || lastError !== null ? 1 : 2;
+
 export const Targets = () => {
   const t = useTranslations();
+  const nameOf = useNameOf();
+  const [search, setSearch] = useState('');
   const { isPast } = useInstant();
   const { data: scraped, error, refresh: rescrape } = useRead(address('/api/v1/targets'), REFRESH_MS);
   const {
@@ -271,7 +283,7 @@ export const Targets = () => {
     (a, b) =>
       Number(a.health === 'up') - Number(b.health === 'up') || addressOf(a).localeCompare(addressOf(b)),
   );
-  const heartbeats = probed?.targets ?? [];
+  const heartbeats = (probed?.targets ?? []).toSorted((a, b) => rankOf(a) - rankOf(b));
   const count = targets.length + heartbeats.length;
   const up =
     targets.filter((target) => target.health === 'up').length +
@@ -295,8 +307,24 @@ export const Targets = () => {
           reprobe();
         }}
       />
+      <input
+        type="search"
+        className="field mb-3 w-64"
+        aria-label={t('ui.targets-search')}
+        placeholder={t('ui.targets-search')}
+        value={search}
+        onChange={({ target }) => setSearch(target.value)}
+      />
       <SectionHead title={t('ui.scrape-targets')} />
-      {scraped === undefined ? <div className="skeleton mb-6 h-24" /> : <ScrapeTargets targets={targets} />}
+      {scraped === undefined ? (
+        <div className="skeleton mb-6 h-24" />
+      ) : (
+        <ScrapeTargets
+          targets={targets.filter((each) =>
+            matchesAll(search, [each.scrapePool, addressOf(each), each.lastError]),
+          )}
+        />
+      )}
       {scraped !== undefined && (
         <DroppedTargets
           targets={scraped.data.droppedTargets}
@@ -309,7 +337,18 @@ export const Targets = () => {
       {probed === undefined ? (
         <div className="skeleton mb-6 h-24" />
       ) : (
-        <HeartbeatTargets targets={probed.targets} />
+        <HeartbeatTargets
+          targets={heartbeats.filter(({ node, job, url, lastError }) =>
+            matchesAll(search, [
+              node,
+              nameOf('node', node),
+              job,
+              nameOf('cluster', job),
+              url ?? '',
+              lastError ?? '',
+            ]),
+          )}
+        />
       )}
       <RemoteWrites />
       <OurselvesSection />

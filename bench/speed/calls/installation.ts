@@ -46,6 +46,8 @@ const EVENTS_PER_CLUSTER_AND_DAY = 50;
 const SAMPLE_STEP_MS = 300_000;
 /** New clusters are asked at the fast pace for 15 s. */
 const WARM_UP_MS = 15_000;
+/** A read of all clusters takes time from their probes. */
+const POLL_MS = 3000;
 const TRACE = 'a1'.repeat(16);
 const SPAN = 'b2'.repeat(8);
 
@@ -135,22 +137,27 @@ export const startInstallation = async (
     }),
   });
   running.defer(async () => void (await product.stop()));
-  const reach = (level: string, count: number) =>
-    eventually(
-      `${count} clusters are ${level}`,
-      async () =>
-        (await product.get<ClustersDto>('/api/clusters')).clusters.filter(
-          ({ system, verdict }) => system === 'raft' && verdict.level === level,
-        ).length === count,
+  const untilHealthy = async (count: number): Promise<void> => {
+    let levels: string[] = [];
+    const countOf = (level: string): number => levels.filter((each) => each === level).length;
+    await eventually(
+      () =>
+        `${count} clusters are healthy, not ${[...new Set(levels)].map((each) => `${countOf(each)} ${each}`).join()}`,
+      async () => {
+        const found = (await product.get<ClustersDto>('/api/clusters')).clusters;
+        levels = found.flatMap(({ system, verdict }) => (system === 'raft' ? verdict.level : []));
+        return countOf('healthy') === count;
+      },
       undefined,
-      1000,
+      POLL_MS,
     );
-  await reach('healthy', clusters);
+  };
+  await untilHealthy(clusters);
   const settled = sleep(WARM_UP_MS);
   failing.child.send('killed');
   const [members = []] = fleet;
   await pushTelemetry(product, members);
-  await reach('healthy', clusters - broken);
+  await untilHealthy(clusters - broken);
   const [incident, alert] = await eventually(
     'an incident is open, and an alert active',
     async () => {
@@ -159,7 +166,7 @@ export const startInstallation = async (
       return open && active && ([open.id, active.id] as const);
     },
     undefined,
-    1000,
+    POLL_MS,
   );
   await settled;
   const { node = '', host = '' } = members.find(({ zone }) => zone === FAILING_ZONE) ?? {};

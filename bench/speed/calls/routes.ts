@@ -12,6 +12,11 @@ const LEFT_OUT: readonly (readonly [RegExp, why: string])[] = [
   [/ \/api\/restore/, 'replaces all data'],
   [/ \/-\/stall/, 'stalls the monitor'],
 ];
+/** These need another subject than the routes beside them. */
+const FOR_OTHERS: Readonly<Record<string, string>> = {
+  '/api/heartbeats/{node}': '/api/heartbeats/worker',
+  '/api/rules/{rule}/overrides': '/api/rules/ready-NodeDown/overrides',
+};
 const HOUR_MS = 3_600_000;
 const PATIENCE_MS = 15_000;
 
@@ -38,6 +43,13 @@ const questionsFor = ({ subjects: { cluster, node }, spare }: Installation, now:
     ),
     '/loki/api/v1/query': { query: `query=count_over_time({node="${node}"}[1h])` },
     'post /api/maintenance': { body: { node: [spare], force: true } },
+    'post /api/v2/spans': { body: [] },
+    'post /api/v1/spans': { body: [] },
+    'post /loki/api/v1/push': { body: { streams: [] } },
+    'post /api/prom/push': { body: { streams: [] } },
+    'post /api/v2/silences': {
+      body: { ...silence, startsAt: to, matchers: [{ name: 'job', value: 'x', isRegex: false }] },
+    },
     'post /api/silences': { body: silence },
     'put /api/silences/{silence}': { body: silence },
     'put /api/titles': { body: { kind: 'cluster', id: cluster, title: 'Orders' } },
@@ -105,7 +117,7 @@ export const routeCalls = (installation: Installation): RouteCalls => {
     const name = `route ${method.toUpperCase()} ${path}`;
     const why = LEFT_OUT.find(([pattern]) => pattern.test(lineOf(route)))?.[1];
     if (why !== undefined) return uncallable(name, why);
-    const isRead = method === 'get' || form || route.isDryRun === true;
+    const isRead = method === 'get' || (form && !path.includes('/admin/')) || route.isDryRun === true;
     const needed = { ...NEEDED, ...questions };
     const { query = '', body = {}, headers = {} } = needed[lineOf(route)] ?? needed[path] ?? {};
     return {
@@ -113,7 +125,7 @@ export const routeCalls = (installation: Installation): RouteCalls => {
       isOnce: !isRead,
       run: async () => {
         const address = filled(
-          path,
+          FOR_OTHERS[path] ?? path,
           (parameter) =>
             createdAt(path.slice(0, path.indexOf(`/{${parameter}}`))) ??
             subjects[parameter] ??
@@ -138,7 +150,8 @@ export const routeCalls = (installation: Installation): RouteCalls => {
           ? await beginningOf(response.body, path === '/api/stream')
           : await response.text();
         if (response.status >= 400) throw new Error(`${response.status} ${text.slice(0, 100)}`);
-        if (method === 'post' && type.includes('json')) created.set(path, Object(JSON.parse(text)));
+        if (method === 'post' && type.startsWith('application/json') && text !== '')
+          created.set(path, Object(JSON.parse(text)));
         return { size: text.length };
       },
     };

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 
 import { useWidth } from '#components/charts/use-width.ts';
-import { Loss } from '#components/maintenance/loss.tsx';
 import { Button } from '#components/marks/button.tsx';
 import { Glyph } from '#components/marks/glyphs.tsx';
 import { ShortName, useShortNames } from '#components/marks/short-name.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { hasNodes, useSnapshot } from '#components/shell/live.ts';
+import { onDemand } from '#components/shell/on-demand.tsx';
 import { PlaceChoice } from '#components/marks/place-choice.tsx';
 import { useTranslations } from '#components/translations.tsx';
 import { columnKinds, columnsOf, tellingKind, withDependents } from '#lib/model/clusters/fleet-grid.ts';
@@ -17,6 +17,8 @@ import type { ClusterRowDto, NodeRowDto } from '#lib/status/schema.ts';
 import { hasNews, worstFirst } from '#lib/status/summaries/clusters.ts';
 
 import { DOWN, GridRow } from './grid-row.tsx';
+
+const Loss = onDemand(async () => (await import('#components/maintenance/loss.tsx')).Loss);
 
 /** In pixels: the names and margins take the first, and each place at least the second. */
 const FIXED_WIDTH = 330;
@@ -103,6 +105,7 @@ export const FleetGrid = ({
       <div className="items-start gap-6 @5xl:flex">
         {selected !== null && (
           <Loss
+            open
             kind={kind}
             name={selected}
             onClose={() => setChosen(null)}

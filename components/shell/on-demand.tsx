@@ -13,8 +13,10 @@ interface Openable {
  * A dialog whose code is loaded when it first opens. If that fails, as while Quorate is unreachable, the page stays
  * and says so; `next/dynamic` would replace it with an error.
  */
-export const onDemand = <Props extends Openable>(load: () => Promise<React.ComponentType<Props>>) =>
-  function OnDemand(props: Props) {
+export const onDemand = <Props extends Pick<Openable, 'onClose'>>(
+  load: () => Promise<React.ComponentType<Props>>,
+) =>
+  function OnDemand(props: Props & Openable) {
     const [loaded, setLoaded] = useState<{ readonly Dialog: React.ComponentType<Props> } | null>(null);
     const fail = useEffectEvent((cause: unknown) => {
       showFailure(cause);

@@ -57,7 +57,8 @@ export const NodeList = () => {
       (a, b) =>
         statusRank(a.status) - statusRank(b.status) || compareNaturally(a.title ?? a.name, b.title ?? b.name),
     );
-  const { shown, more } = usePaged(found);
+  const { limit, moreOf } = usePaged();
+  const shown = found.slice(0, limit);
   if (!hasNodes(snapshot)) return <div className="skeleton h-96" aria-label={t('ui.loading')} />;
   return (
     <>
@@ -117,7 +118,7 @@ export const NodeList = () => {
           </tr>
         ))}
       </Table>
-      {more}
+      {moreOf(found.length)}
     </>
   );
 };

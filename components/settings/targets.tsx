@@ -16,10 +16,11 @@ import { Failure, showFailure } from '#components/shell/failure.tsx';
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
 import { useRead } from '#components/shell/read.ts';
+import { useDebounced } from '#components/shell/use-debounced.ts';
 import { usePaged } from '#components/shell/use-paged.tsx';
 import { useTimes } from '#components/shell/use-times.ts';
 import { UnusedTitles } from './unused-titles.tsx';
-import { useLang, useNameOf, useTranslations } from '#components/translations.tsx';
+import { useLang, useTranslations } from '#components/translations.tsx';
 import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { address } from '#lib/view/api.ts';
 import type { HeartbeatTargetsDto } from '#lib/status/schema.ts';
@@ -72,7 +73,7 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
   const lang = useLang();
   const { now, since } = useTimes();
   const { isPast } = useInstant();
-  const { shown, more } = usePaged(targets);
+  const { limit, moreOf } = usePaged();
   return (
     <div className="mb-6">
       <Table
@@ -86,7 +87,7 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
           ...(isPast ? ([['ui.samples', 'wide num']] as const) : []),
         ]}
       >
-        {shown.map((target) => (
+        {targets.slice(0, limit).map((target) => (
           <Fragment key={`${target.scrapePool} ${target.scrapeUrl} ${JSON.stringify(target.labels)}`}>
             <tr className={target.lastError === '' ? '' : 'has-why'} data-target={addressOf(target)}>
               <td>
@@ -118,16 +119,21 @@ const ScrapeTargets = ({ targets }: { targets: TargetsDto['data']['activeTargets
           </Fragment>
         ))}
       </Table>
-      {more}
+      {moreOf(targets.length)}
     </div>
   );
 };
 
-const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets'] }) => {
+const HeartbeatTargets = ({
+  targets,
+  more,
+}: {
+  targets: HeartbeatTargetsDto['targets'];
+  more: React.ReactNode;
+}) => {
   const lang = useLang();
   const { now, since } = useTimes();
   const { isPast } = useInstant();
-  const { shown, more } = usePaged(targets);
   return (
     <div className="mb-6">
       <Table
@@ -139,7 +145,7 @@ const HeartbeatTargets = ({ targets }: { targets: HeartbeatTargetsDto['targets']
           ['ui.took', 'wide num'],
         ]}
       >
-        {shown.map((target) => (
+        {targets.map((target) => (
           <Fragment key={`${target.job} ${target.node} ${target.url}`}>
             <tr className={target.lastError === null ? '' : 'has-why'}>
               <td>
@@ -264,30 +270,23 @@ const OurselvesSection = () => {
   );
 };
 
-/** Only the first of a long list are shown, so they must be those that fail. */
-const rankOf = ({ state, lastError }: HeartbeatTargetsDto['targets'][number]): number =>
-  state === 'down' ? 0 : state !== 'up' || lastError !== null ? 1 : 2;
-
 export const Targets = () => {
   const t = useTranslations();
-  const nameOf = useNameOf();
   const [search, setSearch] = useState('');
+  const { limit, moreOf } = usePaged();
   const { isPast } = useInstant();
   const { data: scraped, error, refresh: rescrape } = useRead(address('/api/v1/targets'), REFRESH_MS);
   const {
     data: probed,
     error: probeError,
     refresh: reprobe,
-  } = useRead(address('/api/heartbeat-targets'), REFRESH_MS);
+  } = useRead(address('/api/heartbeat-targets', { limit, q: useDebounced(search) }), REFRESH_MS);
   const targets = (scraped?.data.activeTargets ?? []).toSorted(
     (a, b) =>
       Number(a.health === 'up') - Number(b.health === 'up') || addressOf(a).localeCompare(addressOf(b)),
   );
-  const heartbeats = (probed?.targets ?? []).toSorted((a, b) => rankOf(a) - rankOf(b));
-  const count = targets.length + heartbeats.length;
-  const up =
-    targets.filter((target) => target.health === 'up').length +
-    heartbeats.filter((target) => target.state === 'up').length;
+  const count = targets.length + (probed?.total ?? 0);
+  const up = targets.filter((target) => target.health === 'up').length + (probed?.up ?? 0);
   return (
     <>
       <h1 className="verdict">
@@ -337,18 +336,7 @@ export const Targets = () => {
       {probed === undefined ? (
         <div className="skeleton mb-6 h-24" />
       ) : (
-        <HeartbeatTargets
-          targets={heartbeats.filter(({ node, job, url, lastError }) =>
-            matchesAll(search, [
-              node,
-              nameOf('node', node),
-              job,
-              nameOf('cluster', job),
-              url ?? '',
-              lastError ?? '',
-            ]),
-          )}
-        />
+        <HeartbeatTargets targets={probed.targets} more={moreOf(probed.found)} />
       )}
       <RemoteWrites />
       <OurselvesSection />

@@ -5,16 +5,17 @@ import { useTranslations } from '#components/translations.tsx';
 
 const PAGE = 50;
 
-/** The first rows of a list that has the worst first, and the button that adds the next ones. */
-export const usePaged = <Row,>(rows: readonly Row[]): { shown: Row[]; more: React.ReactNode } => {
+/** How many rows to show of a list that has the worst first, and the button that adds the next ones. */
+export const usePaged = (): { limit: number; moreOf: (total: number) => React.ReactNode } => {
   const t = useTranslations();
-  const [count, setCount] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE);
   return {
-    shown: rows.slice(0, count),
-    more: rows.length > count && (
-      <Button className="mt-3" onClick={() => setCount(count + PAGE)}>
-        {t('ui.show-more', { count: Math.min(PAGE, rows.length - count) })}
-      </Button>
-    ),
+    limit,
+    moreOf: (total) =>
+      total > limit && (
+        <Button className="mt-3" onClick={() => setLimit(limit + PAGE)}>
+          {t('ui.show-more', { count: Math.min(PAGE, total - limit) })}
+        </Button>
+      ),
   };
 };

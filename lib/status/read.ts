@@ -8,11 +8,12 @@ import type { TimelineQuery } from '#lib/events/timeline.ts';
 import { currentTitles, iso } from '#lib/http/dto.ts';
 import { mapInTurns } from '#lib/http/in-turns.ts';
 import { Problem } from '#lib/http/problem.ts';
-import { choice, page, text } from '#lib/http/query.ts';
+import { AT, choice, count, page, text } from '#lib/http/query.ts';
 import type { Parsed } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import { verdictRank } from '#lib/model/clusters/shown.ts';
 import { compareNaturally } from '#lib/model/strings/natural.ts';
+import { matchesAll } from '#lib/model/strings/word-filter.ts';
 import { isMaintained } from '#lib/model/clusters/node.ts';
 import type { NodeState } from '#lib/model/clusters/node.ts';
 import { GROUP_SORTS, GROUP_STATES } from '#lib/model/clusters/replication-group.ts';
@@ -222,13 +223,43 @@ export const readTimeline = async (query: TimelineQuery): Promise<TimelineDto> =
   };
 };
 
-export const readHeartbeatTargets = async (at: Ms | null): Promise<HeartbeatTargetsDto> => {
+export const HEARTBEAT_TARGETS_QUERY = {
+  ...AT,
+  q: text('words of the node, job, address or error'),
+  limit: count(1_000_000, 1_000_000, 'how many at most'),
+};
+
+export const readHeartbeatTargets = async ({
+  at,
+  q,
+  limit,
+}: Parsed<typeof HEARTBEAT_TARGETS_QUERY>): Promise<HeartbeatTargetsDto> => {
   const shown = snapshot(live(), at);
   const [state, targets] = await Promise.all([shown.state(), shown.heartbeatTargets()]);
+  const nameOf = namesBy(currentTitles());
+  const all = targets.map((target) => {
+    const own = state.nodes.get(target.node)?.status.state ?? 'unknown';
+    return { target, own, rank: own === 'down' ? 0 : own !== 'up' || target.last?.error != null ? 1 : 2 };
+  });
+  const found = all
+    .filter(
+      ({ target: { node, job, url, last } }) =>
+        !q ||
+        matchesAll(q, [
+          node,
+          nameOf('node', node),
+          job,
+          nameOf('cluster', job),
+          url ?? '',
+          last?.error ?? '',
+        ]),
+    )
+    .sort((a, b) => a.rank - b.rank);
   return {
     at: iso(state.at),
-    targets: await mapInTurns(targets, (target) =>
-      heartbeatTargetDto(target, state.nodes.get(target.node)?.status.state ?? 'unknown'),
-    ),
+    total: all.length,
+    up: all.filter(({ own }) => own === 'up').length,
+    found: found.length,
+    targets: await mapInTurns(found.slice(0, limit), ({ target, own }) => heartbeatTargetDto(target, own)),
   };
 };

@@ -121,6 +121,11 @@ test('a node shows its suspicion, its last probe and which members hear it', asy
     'kv-3 kv true',
   ]);
   const { targets } = await read(HeartbeatTargetsSchema, 'GET /api/heartbeat-targets');
+  const some = await read(HeartbeatTargetsSchema, 'GET /api/heartbeat-targets?q=KV-2&limit=1');
+  assert.deepEqual(
+    [some.total, some.found, some.targets.map(({ node }) => node)],
+    [targets.length, targets.filter(({ node }) => node === 'kv-2').length, ['kv-2']],
+  );
   assert.partialDeepStrictEqual(
     targets.find((target) => target.node === 'kv-2'),
     { job: 'kv', kind: 'http', state: 'up', lastOutcome: 'ok', lastError: null },

@@ -16,6 +16,7 @@ import { CRITICAL_QUERY, readCritical } from './critical.ts';
 import { profileRoutes } from './profile-routes.ts';
 import {
   GROUPS_QUERY,
+  HEARTBEAT_TARGETS_QUERY,
   readCluster,
   readClusters,
   readHeartbeatTargets,
@@ -184,10 +185,10 @@ export const stateRoutes = [
     },
   }),
   route('get /api/heartbeat-targets', {
-    summary: 'What is probed or pushes, with its last outcome',
-    query: AT,
+    summary: 'What is probed or pushes, with its last outcome; those that fail first',
+    query: HEARTBEAT_TARGETS_QUERY,
     answer: HeartbeatTargetsSchema,
-    handle: ({ query }) => readHeartbeatTargets(query.at),
+    handle: ({ query }) => readHeartbeatTargets(query),
   }),
   route('get /api/stream', {
     summary:

@@ -535,6 +535,9 @@ export type TimelineDto = z.infer<typeof TimelineSchema>;
 /** Heartbeat checks, shown next to the scrape targets under Settings ▸ Targets. */
 export const HeartbeatTargetsSchema = z.object({
   at: instant,
+  total: z.number(),
+  up: z.number().describe('Of all, those whose node is up'),
+  found: z.number().describe('Those that `q` finds'),
   targets: z.array(
     z.object({
       node: z.string(),

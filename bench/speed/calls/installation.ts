@@ -121,7 +121,7 @@ export const startInstallation = async (
   await writePast(dataDir, fleet, days);
   const product = await startProduct({
     dataDir,
-    env: { QUORATE_ADMIN_API: '1' },
+    command: [process.env.QUORATE ?? 'bin/quorate.ts', 'serve', '--web.enable-admin-api'],
     config: JSON.stringify({
       self: { name: MONITOR },
       storage: { retention: { time: '100d' } },

@@ -148,12 +148,13 @@ export const nodeDetail = (state: MonitorState, id: NodeId, at: Instant): NodeDe
 export const groupsPage = ({ groups }: MonitorState, query: GroupsQuery): GroupsPage | null =>
   groups.get(query.cluster)?.groups(query) ?? null;
 
-/** All probed endpoints, and all nodes that push. */
-export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
+/** All probed endpoints, and all nodes that push. @param nodes absent: of all */
+export const heartbeatTargets = (state: MonitorState, nodes?: ReadonlySet<NodeId>): HeartbeatTarget[] => {
+  const isWanted = (node: NodeId): boolean => nodes?.has(node) ?? true;
   const probed = state
     .probes()
     .values()
-    .filter((spec) => isExpected(state, spec))
+    .filter((spec) => isWanted(spec.node) && isExpected(state, spec))
     .map((spec): HeartbeatTarget => ({
       node: spec.node,
       job: spec.job,
@@ -175,7 +176,9 @@ export const heartbeatTargets = (state: MonitorState): HeartbeatTarget[] => {
   const jobs = state.config()?.heartbeats.flatMap((job) => (job.push === null ? [] : job.name)) ?? [];
   const pushing = state.nodes
     .values()
-    .filter(({ runtime }) => runtime.plan.liveness === null && jobs.includes(runtime.plan.pool))
+    .filter(
+      ({ runtime: { plan } }) => isWanted(plan.id) && plan.liveness === null && jobs.includes(plan.pool),
+    )
     .map(({ runtime }): HeartbeatTarget => ({
       node: runtime.plan.id,
       job: runtime.plan.pool,

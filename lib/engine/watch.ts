@@ -118,7 +118,7 @@ const readsOf = (
   },
   node: (id) => nodeDetail(monitor.state, id, now()),
   source: (id) => sourceOf(monitor.state, id),
-  heartbeatTargets: () => heartbeatTargets(monitor.state),
+  heartbeatTargets: (nodes) => heartbeatTargets(monitor.state, nodes),
   sensitivity: (cluster) => sensitivityOf(monitor.state, cluster),
   groups: (query) => groupsPage(monitor.state, query),
 });

@@ -17,7 +17,8 @@ export interface DetectionService {
   /** The changes since a version of the live state; 0 returns everything. */
   changesSince(version: number, limit?: number): LiveChanges;
   node(id: NodeId): NodeDetail | null;
-  heartbeatTargets(): HeartbeatTarget[];
+  /** @param nodes absent: of all */
+  heartbeatTargets(nodes?: ReadonlySet<NodeId>): HeartbeatTarget[];
   /** A page of a cluster's replication groups; null: it has none. */
   groups(query: GroupsQuery): GroupsPage | null;
   /** Null: the cluster has no heartbeats of its own. */

@@ -304,9 +304,17 @@ const alertsOf = async (
   return alerts.filter((alert) => first.get(alert.id) === alert);
 };
 
-/** Where each node is probed. */
-const urlsOf = async (engine: IncidentServices): Promise<ReadonlyMap<NodeId, string>> => {
-  const targets = await promptOr(engine.detection.heartbeatTargets(), []);
+/** Where each member of its clusters is probed. */
+const urlsOf = async (
+  engine: IncidentServices,
+  { clusters }: Shown,
+  around: State,
+): Promise<ReadonlyMap<NodeId, string>> => {
+  const members = clusters.flatMap((id) => around.clusters.get(id)?.status.members ?? []);
+  const targets = await promptOr(
+    engine.detection.heartbeatTargets(new Set(members.map(({ node }) => node))),
+    [],
+  );
   return new Map(targets.flatMap(({ node, kind, url }) => (kind === 'push' ? [] : [[node, url] as const])));
 };
 
@@ -358,7 +366,7 @@ export const readIncident = async (
     ...response,
     worstAt: iso(incident.worst?.since ?? (incident.since + (incident.endedAt ?? around.at)) / 2),
     at: iso(around.at),
-    explanation: explanationOf(incident, events, await urlsOf(engine), lang),
+    explanation: explanationOf(incident, events, await urlsOf(engine, incident, around), lang),
     evidence,
     causes: (incident.causes ?? []).map(({ since, text }) => ({ at: iso(since), text: textDto(text, lang) })),
     history: events.map((event) => ({

@@ -29,7 +29,8 @@ const server = running.use(createServer((_request, response) => response.end('ok
 await once(server.listen(port, '127.0.0.1'), 'listening');
 const heartbeats = Array.from({ length: CHECKS }, (_, i) => ({
   name: `check${i}`,
-  static_configs: [{ targets: [`http://127.0.0.1:${port}/${i}`] }],
+  pull: { path: `/${i}` },
+  static_configs: [{ targets: [`127.0.0.1:${port}`] }],
 }));
 
 const start = async (checkout: string): Promise<Product> => {

@@ -118,7 +118,7 @@ export const createMonitor = ({
   const parts = { witnesses, pods, output, failures, registry, health, isolation, derivedMetrics, versions };
   const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
   const schedule = createSchedule(registry.changed);
-  const memberReports = createMemberReports(output, registry, schedule, planning.outdate);
+  const memberReports = createMemberReports(output, registry, schedule, () => replanSoon());
   let maintained: ReadonlySet<NodeId> = new Set();
   const provenReads = createProvenReads(groups);
   const reachedLimits = createReachedLimits(registry);
@@ -164,13 +164,15 @@ export const createMonitor = ({
   let fullyEvaluatedAt = 0;
   let tickedAt = 0;
 
-  const evaluateCluster = (at: Instant): void => {
-    if (!clusterEvaluator.next(at)) return;
+  const replanSoon = (): void => {
     const isStarting = groups.values().some((group) => group.status() === null);
     planning.outdateAfter(
       probes.size * (isStarting ? FIRST_PLAN_MS_PER_PROBE : REPLAN_MS_PER_PROBE),
-      at.mono,
+      output.now().mono,
     );
+  };
+  const evaluateCluster = (at: Instant): void => {
+    if (clusterEvaluator.next(at)) replanSoon();
   };
 
   const tick = (input: Extract<Input, { kind: 'tick' }>, at: Instant): void => {

@@ -15,6 +15,7 @@ import { createPlainGroup, plainMembers } from './plain-group.ts';
 import { isDependent, reportsSources, statementEndpoint } from './readings/adapter.ts';
 import { dataEndpoints, endpointsWith, sharedEndpoints } from './readings/endpoints.ts';
 import { readingOf, reportOf } from './readings/reading-of.ts';
+import { createHeldStatuses } from './readings/held-statuses.ts';
 import type { Read } from './readings/reading-of.ts';
 import { createRepeatedBodies } from './readings/repeated-bodies.ts';
 import { text } from './readings/statement.ts';
@@ -124,6 +125,20 @@ export const createGroup = (
     novelty = noveltyOf(key, reading);
     if (novelty === 'routine' && isNotable) novelty = 'measure';
   };
+  /** @returns whether it may change the verdict even if it says the same as the last one */
+  const take = (spec: ProbeSpec, reading: Reading): boolean => {
+    recovery.take(reading, spec.reads === statement || spec.endpoint === 'liveness');
+    for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
+    return view.read(reading);
+  };
+  const held = createHeldStatuses();
+  const catchUp = (): void => {
+    for (const [spec, answer] of held.take())
+      take(
+        spec,
+        readingOf(adapter, statement ?? '', spec, answer, { reported: () => view.known(spec.node), bodies }),
+      );
+  };
   const findObstacle = (node: NodeId): MemberObstacle | null =>
     snapshot === null || clients === null ? 'unread' : obstacleOf(snapshot, view.known, clients, node);
   const history = createHistory(plan, adapter, restored, leaderChanges, {
@@ -133,7 +148,7 @@ export const createGroup = (
   return {
     plan,
     memory,
-    read: (spec, answer) => {
+    read: (spec, answer, mayWait = false) => {
       if (spec.endpoint === 'liveness' && answer.outcome === 'refused')
         leaderChanges.stopped(spec.node, answer.monoAt);
       if (spec.target.kind === 'client') {
@@ -169,25 +184,34 @@ export const createGroup = (
       if (spec.reads === null || spec.target.kind === 'client') return false;
       const isStatement = spec.reads === statement;
       const isLater = isDependent(adapter, spec.reads);
-      const reading = readingOf(adapter, spec.reads, spec, answer, {
-        reported: () => view.known(spec.node),
-        bodies,
-      });
-      const isNotable = view.read(reading);
+      /** Otherwise, reading it again later could give other fields. */
+      let standsAlone = true;
+      const reported = (): Reading['fields'] => {
+        standsAlone = false;
+        catchUp();
+        return view.known(spec.node);
+      };
+      const reading = readingOf(adapter, spec.reads, spec, answer, { reported, bodies });
       logins.take(spec, answer, reading);
       const hasGap = gaps.take(spec, reading.error, answer.monoAt);
       repeated = clientChecks.takeHealth(reading) ? spec.key : null;
-      weigh(spec, reading, isNotable || hasGap || repeated !== null);
-      recovery.take(reading, isStatement || spec.endpoint === 'liveness');
+      weigh(spec, reading, hasGap || repeated !== null);
+      const isRoutine =
+        mayWait && isStatement && standsAlone && novelty === 'routine' && reading.error === null;
+      if (isRoutine && answer.body !== null && view.renew(reading)) held.hold(spec, answer, answer.body);
+      else {
+        catchUp();
+        if (take(spec, reading) && novelty === 'routine') novelty = 'measure';
+      }
       if (adapter.fields[spec.reads]?.groups !== undefined) unasked.delete(spec.node);
-      for (const part of [consumers, elections, departures, metrics, blindSpots]) part.take(reading);
       if (
         isLater ||
         (isStatement && needs.areEmpty(spec.node)) ||
         adapter.endpoints[spec.reads]?.insteadOf === statement
       )
         responded.add(spec.node);
-      if (isStatement && reading.error === null) reports.set(spec.node, reportOf(reading));
+      if (isStatement && reading.error === null)
+        Object.assign(reports.getOrInsert(spec.node, reportOf(reading)), reportOf(reading));
       if ((!isStatement && !isLater) || reading.error !== null || novelty !== 'news') return false;
       const { role, leader, term, termMinor } = reading.fields;
       const claim = JSON.stringify([role, leader, term, termMinor]);
@@ -216,13 +240,19 @@ export const createGroup = (
       peers: endpointsWith(adapter, 'peers'),
       lists: endpointsWith(adapter, 'members'),
     },
-    peersHear: (node, at, silentMs, refuses) =>
-      !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs, refuses),
-    peersMiss: view.peersMiss,
+    peersHear: (node, at, silentMs, refuses) => {
+      catchUp();
+      return !(refuses && adapter.joinsClosed === true) && view.peersHear(node, at, silentMs, refuses);
+    },
+    peersMiss: (...question) => {
+      catchUp();
+      return view.peersMiss(...question);
+    },
     isReady: (at) =>
       (responded.size >= plan.members.length && unasked.size === 0) || at - madeAt >= FIRST_SNAPSHOT_MS,
     evaluate: ({ mono, wall }, liveness, context = {}) => {
       const { dependencies, findStoppable, isReadProven, clues, platform, clusterAt } = context;
+      catchUp();
       const seen = view.evaluate(mono, liveness, wall);
       snapshot = seen;
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
@@ -316,6 +346,7 @@ export const createGroup = (
     restsUntil: () => (isResting && snapshot !== null ? view.freshUntil(snapshot.outlook.at) : null),
     measure: (at) => {
       if (snapshot === null || clients === null) return;
+      catchUp();
       [measures, measuredAt] = [snapshot.measure(at.mono, at.wall), at];
       const { members, write } = clientChecks.evidence(ids, () => false, at.mono);
       clients = { ...clients, members, write: isPrimary === false ? null : write };

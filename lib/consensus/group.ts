@@ -54,8 +54,11 @@ export interface GroupContext extends Pick<Facts, 'platform' | 'clusterAt'> {
 /** A monitored cluster: takes probe results of its members, and produces its status and events. */
 export interface Group {
   readonly plan: ClusterPlan;
-  /** @returns whether the leader or term that the member reports has changed */
-  read(spec: ProbeSpec, answer: ProbeAnswer): boolean;
+  /**
+   * @param isResting whether no evaluation is coming, so that a routine status need only renew a time
+   * @returns whether the leader or term that the member reports has changed
+   */
+  read(spec: ProbeSpec, answer: ProbeAnswer, isResting?: boolean): boolean;
   /** What the last result that was read means for the verdict. */
   novelty(): Novelty;
   /** Whether the last result of a probe was a failure that a repetition should confirm. */

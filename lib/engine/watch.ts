@@ -79,8 +79,6 @@ export interface MainForWatch {
 /** Threads whose stalls count as the monitor's own. */
 const OTHERS = THREADS.filter((name) => name !== 'watch' && !BACKGROUND.includes(name));
 const STOP_MS = 1000;
-/** Of each tick. When a thousand clusters are due, more would make the probes late, which is news in turn. */
-const SPARE_MS = TICK_MS / 3;
 /** In members. */
 const DIAGNOSED_PER_STEP = 20;
 
@@ -280,7 +278,7 @@ export const createWatch = (
     );
     startup.planWhenReady();
     observers.review(began.mono);
-    inSlices([evaluateCluster, diagnose], Math.min(began.mono + TICK_MS, clock.mono() + SPARE_MS));
+    inSlices([evaluateCluster, diagnose], began.mono + TICK_MS);
     diagnose(); // even without spare time
     saving.ifDue();
     if (!isObserver && !isStandby) inspector.turn(began.mono);

@@ -83,6 +83,13 @@ export const createReadings = (
     /** Readings that aren't stale, in endpoint order. */
     fresh: (node: NodeId, now: Ms): readonly Reading[] =>
       inOrder(good, node).filter((reading) => now <= expiryOf(reading)),
+    /** Lets the last reading of an endpoint count as that of now, unless it has expired. @returns whether it does */
+    renew: ({ node, endpoint, sentAt, observedAt }: Reading): boolean => {
+      const last = good.get(node)?.get(endpoint);
+      if (last === undefined || observedAt > expiryOf(last) || observedAt - sentAt > thawedMs) return false;
+      Object.assign(last, { observedAt });
+      return true;
+    },
     /** Whether the last reading of an endpoint is still current. */
     isFresh: (node: NodeId, endpoint: string, now: Ms): boolean =>
       now <= expiryOf(good.get(node)?.get(endpoint)),

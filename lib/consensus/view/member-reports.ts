@@ -15,7 +15,10 @@ import { claimOf, statementOf, text } from '../readings/statement.ts';
 import type { Statement } from '../readings/statement.ts';
 
 /** Everything that the members of a group have reported about themselves and each other. */
-export interface MemberReports extends Pick<ReturnType<typeof createReadings>, 'isFresh' | 'freshUntil'> {
+export interface MemberReports extends Pick<
+  ReturnType<typeof createReadings>,
+  'isFresh' | 'freshUntil' | 'renew'
+> {
   /** Returns false if a later reading of the same endpoint has already been taken. */
   take(reading: Reading): boolean;
   /** The latest values from a member's endpoints. */
@@ -178,6 +181,7 @@ export const createMemberReports = (
     },
     known: readings.known,
     isFresh: readings.isFresh,
+    renew: readings.renew,
     freshUntil: readings.freshUntil,
     fresh: (now, counts) => {
       eligible = eligibleStatements(

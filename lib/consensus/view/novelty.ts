@@ -70,12 +70,8 @@ const indexOf = (value: FieldValue | undefined): number => Number(value ?? Numbe
 const hasUncommitted = ({ commitIndex, lastIndex, pending }: Fields): boolean =>
   Number(pending) > 0 || indexOf(lastIndex) > indexOf(commitIndex);
 
-/** Whether a member has entries to commit, and hasn't committed any since its last reading. */
-const isWaiting = (before: Fields, now: Fields): boolean =>
-  now.commitIndex === before.commitIndex && hasUncommitted(now);
-
 /** A busy member always has requests under way, so only a queue that hasn't moved counts. */
-const hasQueue = ({ waiting: before }: Fields, { waiting: now }: Fields): boolean =>
+const hasQueue = (before: Fields['waiting'], now: Fields['waiting']): boolean =>
   isWaits(before) && isWaits(now) && now.some(({ head }) => before.some((each) => each.head === head));
 
 /**
@@ -83,6 +79,15 @@ const hasQueue = ({ waiting: before }: Fields, { waiting: now }: Fields): boolea
  * of the log, is worth one evaluation.
  */
 export type Novelty = 'routine' | 'measure' | 'news';
+
+/** What is kept of a probe. */
+interface Last {
+  /** Of the last reading that changed its state. */
+  readonly error: string | null;
+  readonly fields: Fields;
+  /** Of the very last one. `committed` is how far the cluster had come by then. */
+  readonly progress: { index: number; committed: number; isWaiting: boolean; waiting: Fields['waiting'] };
+}
 
 /**
  * Tells the readings of one cluster that can't change its verdict: a member says what it said before, and keeps up with
@@ -92,8 +97,7 @@ export type Novelty = 'routine' | 'measure' | 'news';
 export const createNovelty = (
   own: readonly string[] = NONE,
 ): ((key: string, reading: Pick<Reading, 'error' | 'fields' | 'observedAt'>) => Novelty) => {
-  /** By probe: its last reading, and what the cluster had committed by then. */
-  const last = new Map<string, { error: string | null; fields: Fields; committed: number }>();
+  const last = new Map<string, Last>();
   const measures = measuresWith.getOrInsertComputed(own, () => new Set([...MEASURES, ...own]));
   let committed = 0;
   let grewAt: Ms = Infinity;
@@ -101,23 +105,34 @@ export const createNovelty = (
     const before = last.get(key);
     const index = indexOf(fields.commitIndex);
     // After a restore or in a new term, a log may begin again.
-    const hasShrunk = index < indexOf(before?.fields.commitIndex);
+    const hasShrunk = index < (before?.progress.index ?? Number.NaN);
     if (index > committed || hasShrunk) {
       committed = index;
       grewAt = observedAt;
     }
-    last.set(key, { error, fields, committed });
-    if (before?.error !== error || hasShrunk || !saysTheSame(before.fields, fields, measures)) return 'news';
+    const now = { index, committed, isWaiting: hasUncommitted(fields), waiting: fields.waiting };
+    if (before?.error !== error || hasShrunk || !saysTheSame(before.fields, fields, measures)) {
+      last.set(key, { error, fields, progress: now });
+      return 'news';
+    }
+    const earlier = { ...before.progress };
+    // In place, or thousands of objects a second would outlive a garbage collection.
+    Object.assign(before.progress, now);
     const trails = (applied: FieldValue | undefined): boolean =>
-      indexOf(applied) < before.committed || committed - indexOf(applied) > LAG_LIMIT;
+      indexOf(applied) < earlier.committed || committed - indexOf(applied) > LAG_LIMIT;
     // Some members' positions are known only through the leader.
     const isBehind =
       trails(fields.appliedIndex ?? fields.commitIndex) ||
       (isPeers(fields.peers) && fields.peers.some((peer) => trails(peer.index)));
-    if (isBehind || hasQueue(before.fields, fields) || isSlow(fields) || !Number.isSafeInteger(committed))
+    if (
+      isBehind ||
+      hasQueue(earlier.waiting, now.waiting) ||
+      isSlow(fields) ||
+      !Number.isSafeInteger(committed)
+    )
       return 'news';
     // A client that writes in step with our probes is seen halfway each time, and would keep the fast pace for good.
-    if (isWaiting(before.fields, fields)) return hasUncommitted(before.fields) ? 'news' : 'measure';
+    if (now.isWaiting && Object.is(index, earlier.index)) return earlier.isWaiting ? 'news' : 'measure';
     if (Number.isNaN(index) || observedAt - grewAt < PAUSE_MS) return 'routine';
     grewAt = Infinity;
     return 'measure';

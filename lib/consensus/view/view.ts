@@ -165,6 +165,8 @@ export interface ClusterSnapshot extends Measures {
 export interface ClusterView {
   /** @returns whether it may change the verdict even if it says the same as the last one */
   read(reading: Reading): boolean;
+  /** Only renews the time of a member's last reading, if nothing follows the measures of this one. @returns whether it did */
+  renew(reading: Reading): boolean;
   readonly freshUntil: MemberReports['freshUntil'];
   /** Takes what a client check has learned of a member's other clients. */
   readonly readTraffic: ReturnType<typeof createTraffic>['take'];
@@ -316,6 +318,9 @@ const laterBy =
   <T extends { readonly observedAt: Ms | null }>(seen: T): T =>
     seen.observedAt === null ? seen : { ...seen, observedAt: seen.observedAt + ms };
 
+/** The measures of which each value counts, and not only the latest. */
+const FOLLOWED = ['done', 'waiting', 'pending', 'fsync', 'syncMs', 'requestMs'] as const;
+
 /** The part of an evaluation that its measures refer to. */
 interface Standing extends Pick<Parameters<typeof headingsOf>[0], 'members' | 'margin' | 'voters' | 'alive'> {
   readonly leader: Leadership;
@@ -351,6 +356,11 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
   const unseen = createUnseenWrites(reports.known);
   const ofOthers = (node: NodeId, now: Ms): readonly Statement[] =>
     reports.fresh(now, (id) => id !== node && membership.roster().voters.includes(id));
+
+  const isOdd = (node: NodeId, fields: Fields): boolean => {
+    const leader = tenure.leader()?.node ?? node;
+    return leader !== node && standsOut(fields, reports.known(leader), options.statesBeside);
+  };
 
   const measure = (
     { ids, counts, ...standing }: Standing,
@@ -388,6 +398,10 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
     listed: membership.listed,
     readTraffic: traffic.take,
     freshUntil: reports.freshUntil,
+    renew: (reading) =>
+      FOLLOWED.every((name) => reading.fields[name] == null) &&
+      !isOdd(reading.node, reading.fields) &&
+      reports.renew(reading),
     read: (raw) => {
       const reading = QUORUM[rule].isByView
         ? withAbsent(raw, options.members, reports.resolve)
@@ -400,11 +414,12 @@ export const createClusterView = (options: ViewOptions): ClusterView => {
       replication?.take(reading);
       replicaSets?.take(reading);
       links.read(reading, reports.resolve);
-      const leader = tenure.leader()?.node ?? reading.node;
-      const isOdd =
-        leader !== reading.node &&
-        standsOut(reports.known(reading.node), reports.known(leader), options.statesBeside);
-      return [stalls.take(reading), traffic.take(reading), !wasFresh, isOdd].includes(true);
+      return [
+        stalls.take(reading),
+        traffic.take(reading),
+        !wasFresh,
+        isOdd(reading.node, reports.known(reading.node)),
+      ].includes(true);
     },
     peersHear: (node, now, silentMs, refuses) =>
       (refuses !== true && unseen.goOnAt(node, now)) ||

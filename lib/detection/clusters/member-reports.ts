@@ -96,7 +96,7 @@ export const createMemberReports = (
   /** @returns whether it changes what is to be probed */
   const read = (group: Group, entry: MonitoredNode, spec: ProbeSpec, answer: ProbeAnswer): boolean => {
     const departed = group.memory.departures.departed();
-    const isNews = group.read(spec, answer);
+    const isNews = group.read(spec, answer, schedule.isResting(group, answer.monoAt));
     const novelty = group.novelty();
     renewClientChecks(group);
     const wasCalm = schedule.isCalm(group, answer.monoAt);

@@ -30,7 +30,7 @@ const start = (count: number) => {
       }
     }
   };
-  run(20_000);
+  run(count > 300 ? 40_000 : 20_000);
   for (const { times } of clusters) times.length = 0;
   return { clusters, first: clusters[0] ?? assert.fail(), changed, schedule, run };
 };
@@ -39,7 +39,10 @@ test('calm clusters are evaluated once a minute, however many there are', () => 
   for (const count of [1, 1000]) {
     const { clusters, run } = start(count);
     run(120_000);
-    assert.deepEqual(new Set(clusters.map(({ times }) => times.join())), new Set(['75000,135000']));
+    assert.deepEqual(
+      new Set(clusters.map(({ times: [a = 0, b = 0, ...more] }) => [b - a, ...more].join())),
+      new Set(['60000']),
+    );
   }
 });
 

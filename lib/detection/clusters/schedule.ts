@@ -8,6 +8,8 @@ const RUNNING_MS: Ms = 1000;
 const LONGEST_MS: Ms = 60_000;
 /** How late an evaluation may be for the last result to count as current. */
 const LATE_MS: Ms = 1500;
+/** For one tick. If a thousand clusters in trouble took all the time, the probes would be late, which is news in turn. */
+const MAX_EXPIRED = 10;
 /** When a zone fails, the fast pace for all its clusters would overload the monitor. */
 const MAX_FAST = 100;
 
@@ -96,10 +98,10 @@ export const createSchedule = <Cluster extends Scheduled>(changed: Set<Cluster>)
     },
     /** The most urgent first. They remain due until they are `evaluated`. */
     due: (at: Ms): Cluster[] => {
-      const due = [...changed];
+      const [due, most] = [[...changed], changed.size + MAX_EXPIRED];
       for (const cluster of due) expire(cluster, at);
       timers.forEach((timer, cluster) => {
-        if (isDue(cluster, timer, at) && !changed.has(cluster)) due.push(cluster);
+        if (due.length < most && isDue(cluster, timer, at) && !changed.has(cluster)) due.push(cluster);
       });
       return due;
     },

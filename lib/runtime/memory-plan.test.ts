@@ -29,7 +29,7 @@ test('a large fleet gets more room for new objects, as far as the memory allows'
     [roomIn(512), roomIn(8192)],
     [
       [12, 15, 32, 32],
-      [24, 24, 40, 192],
+      [24, 24, 40, 72],
     ],
   );
 });

@@ -8,12 +8,9 @@ const WORKING_SHARE = 0.6;
 /** Rules must run even in a container that is too small. */
 const MIN_WORKING_BYTES = 128 * MIB;
 
-/**
- * A status is kept for a second, until the next one. If it sees two collections of new objects in that time, it moves to the
- * old ones, whose collection costs far more.
- */
+/** With less room, the objects of requests that are under way grow old, and collecting those costs far more. */
 const YOUNG_MB_PER_MEMBER = 0.05;
-const MAX_YOUNG_MB = 192;
+const MAX_YOUNG_MB = 72;
 
 /** How the threads share the memory of the process. V8 sizes each heap as if it were the only one. */
 export interface MemoryPlan {

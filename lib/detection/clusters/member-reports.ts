@@ -56,7 +56,7 @@ const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
 /** @param onOtherNeeds called when other endpoints of a member can be requested, or other members are to be monitored */
 export const createMemberReports = (
   output: Output,
-  { groups, changed, due }: Pick<NodeRegistry, 'groups' | 'changed' | 'due'>,
+  { nodes, groups, changed, due }: Pick<NodeRegistry, 'nodes' | 'groups' | 'changed' | 'due'>,
   schedule: Schedule<Group>,
   onOtherNeeds: () => void,
 ): MemberReports => {
@@ -68,9 +68,17 @@ export const createMemberReports = (
     if (group !== undefined) schedule.hurry(group, at);
   };
 
+  const takeNews = (group: Group, at: Ms): void => {
+    changed.add(group);
+    // It may be about a peer that we don't hear.
+    for (const { node } of group.plan.members) {
+      const entry = nodes.get(node);
+      if (entry !== undefined) entry.holdsUntil = at;
+    }
+  };
   const weigh: MemberReports['weigh'] = (group, at) => {
     const novelty = group.novelty();
-    if (novelty === 'news') changed.add(group);
+    if (novelty === 'news') takeNews(group, at);
     else if (novelty === 'measure') schedule.expire(group, at);
     else schedule.read(group, at);
   };

@@ -38,6 +38,8 @@ export class MonitoredNode {
    */
   isCalm = false;
   evaluatedAt: Ms = -Infinity;
+  /** When its silence reaches its next limit, unless it is probed or its peers have news before. */
+  holdsUntil: Ms = -Infinity;
   /** Its place in `DueNodes`. */
   index = 0;
   /** φ as last shown to clients, in tenths. */

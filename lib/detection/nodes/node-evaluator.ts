@@ -224,6 +224,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     const decision = withMaintenance(adopted ?? decide(options, entry, at), isMaintained(before));
     evaluations += 1;
     entry.evaluatedAt = at;
+    entry.holdsUntil = at + runtime.timeToLimitMs(at);
     entry.decision = decision;
     entry.isCalm = level === 0 && decision.state === 'up' && decision.flags.length === 0;
     registry.due().include(entry);
@@ -258,6 +259,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
 
   const heard = (entry: MonitoredNode, heardAt: Ms, incarnation: Incarnation | null, at: Instant): void => {
     entry.witnessedAt = null;
+    entry.holdsUntil = at.mono;
     entry.vitals.heard(heardAt, entry.runtime.silenceMs(heardAt));
     const restarted = entry.runtime.heard(heardAt, incarnation, !entry.withheld);
     const { id, name } = entry.runtime.plan;
@@ -277,6 +279,7 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
   };
 
   const probed: NodeEvaluator['probed'] = (entry, spec, answer, at) => {
+    entry.holdsUntil = at.mono;
     if (answer.outcome === 'ok') {
       takeResponse(options, entry, answer);
       heard(entry, answer.monoAt, incarnationOf(answer), at);
@@ -322,7 +325,9 @@ export const createNodeEvaluator = (options: EvaluatorOptions): NodeEvaluator =>
     if (isSettled && !isFull && !isHistoryDue) return;
     const level = runtime.phi(at);
     keepHistory(entry, level, isHistoryDue);
-    if (isSettled && !isFull) return;
+    entry.peakPhi = level === null ? entry.peakPhi : Math.max(entry.peakPhi ?? 0, level);
+    // Between two full rounds, only a limit of its silence or some news can change a late node.
+    if (!isFull && (isSettled || (at < entry.holdsUntil && runtime.plan.via === undefined))) return;
     // Each refused probe evaluates a node that is down, and a whole zone may be down.
     if (!isSettled || isOnTime || at - entry.evaluatedAt >= REEVALUATION_MS) evaluate(entry, now);
     if (isFull) show(entry, level, at);

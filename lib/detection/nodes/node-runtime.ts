@@ -412,6 +412,12 @@ export class NodeRuntime {
     return this.#timeTo(at, this.#downAfter().silenceMs);
   }
 
+  /** Until its silence makes it suspect or down; infinite if it has passed both limits, or there is none. */
+  timeToLimitMs(at: Ms): Ms {
+    const toSuspectMs = this.#state === 'up' ? this.#timeTo(at, this.suspectAfterMs()) : null;
+    return toSuspectMs || this.timeToDownMs(at) || Infinity;
+  }
+
   lastHeard(): Ms | null {
     return Number.isNaN(this.#lastHeard) ? null : this.#lastHeard;
   }

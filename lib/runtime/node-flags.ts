@@ -31,6 +31,8 @@ export const NODE_FLAGS: readonly string[] = [
   '--heap-growing-percent=40',
   // After one large query, V8 would allocate the objects of all later ones as if they lived long.
   '--no-allocation-site-pretenuring',
+  // Native libraries ask for a report when they load. For that, each thread would stop to look up the name of each socket's peer.
+  '--report-exclude-network',
   ...(IS_NODE_26 ? NODE_26_FLAGS : []),
   ...REGEXP_FLAGS,
 ];

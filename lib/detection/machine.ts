@@ -114,8 +114,8 @@ export type Input =
   | { readonly kind: 'failed'; readonly failure: Failure }
   /** Somebody waits for verdicts that rest on the next readings of these clusters. */
   | { readonly kind: 'asked'; readonly clusters: readonly ClusterId[] }
-  /** A client is about to read the current state, including the numbers of clusters. */
-  | { readonly kind: 'snapshot-wanted' }
+  /** A client is about to read the current state, including the numbers of one cluster or of any. */
+  | { readonly kind: 'snapshot-wanted'; readonly cluster?: ClusterId }
   /** A client received a snapshot of the current state. Later events get a later timestamp. */
   | { readonly kind: 'snapshot-taken'; readonly nodes: readonly JudgedNode[] };
 

@@ -340,7 +340,9 @@ export const createMonitor = ({
           .flatMap((id) => groups.get(id) ?? [])
           .forEach((group) => schedule.unsettle(group, at.mono));
       case 'snapshot-wanted':
-        return shownNumbers.renew(at);
+        return input.cluster === undefined
+          ? shownNumbers.renewSome(at)
+          : shownNumbers.renew(groups.get(input.cluster), at);
       case 'snapshot-taken':
         resendLate(parts, input.nodes);
         return output.snapshotTaken();

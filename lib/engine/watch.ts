@@ -116,6 +116,7 @@ const readsOf = (
     monitor.step({ kind: 'snapshot-taken', nodes: changes.nodes }, at);
     return changes;
   },
+  renewNumbers: (cluster) => void monitor.step({ kind: 'snapshot-wanted', cluster }, now()),
   node: (id) => nodeDetail(monitor.state, id, now()),
   source: (id) => sourceOf(monitor.state, id),
   heartbeatTargets: (nodes) => heartbeatTargets(monitor.state, nodes),

@@ -232,6 +232,7 @@ export const createFrames = (
   };
 
   return async (withSnapshot) => {
+    if (scope.cluster !== null) await engine.detection.renewNumbers(scope.cluster);
     const now = snapshot(engine, null);
     const state = await now.subjects();
     const { at } = state;

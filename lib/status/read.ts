@@ -107,6 +107,7 @@ export const readClusters = async (
 };
 
 export const readCluster = async (id: string, { lang, at = null }: ReadOptions): Promise<ClusterDto> => {
+  if (at === null) await live().detection.renewNumbers(id);
   const shown = await readClustersState(at);
   const cluster = shown.clusters.get(id);
   if (cluster === undefined) throw new Problem('not-found', `no cluster is called "${id}"`);

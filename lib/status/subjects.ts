@@ -61,10 +61,9 @@ const isClusterCritical = (subjects: Subjects, id: ClusterId): boolean =>
   indexOf(subjects.places).criticalClusters.has(id) ||
   subjects.failingJobs.some((job) => clusterOfJob(subjects, job) === id);
 
-const allCutOff = remembered(({ clusters, nodes }: Subjects): ReadonlySet<NodeId> => {
-  const stateOf = (id: NodeId) => nodes.get(id)?.status.state ?? 'unknown';
-  return new Set(clusters.values().flatMap(({ status }) => cutOffIn(status, stateOf)));
-});
+const cutOffOf = remembered(({ nodes }: Subjects) =>
+  remembered((cluster: ClusterStatus) => cutOffIn(cluster, (id) => nodes.get(id)?.status.state ?? 'unknown')),
+);
 
 /** The node of a check of one address; undefined: it is a cluster or a group. */
 const checkedBy = ({ system, members }: ClusterStatus): NodeId | undefined =>
@@ -73,13 +72,12 @@ const checkedBy = ({ system, members }: ClusterStatus): NodeId | undefined =>
 /** The alerts of a check are those of its node, whichever of the two they name. */
 export const statusOfNode = (subjects: Subjects, { status, clusters }: LiveNode): WithStatus => {
   const { criticalMachines } = indexOf(subjects.places);
+  const own = clusters.flatMap(({ id }) => subjects.clusters.get(id)?.status ?? []);
   const isCritical =
     (criticalMachines.size > 0 && instancesOf(status).some((name) => criticalMachines.has(name))) ||
-    clusters.some(({ id }) => {
-      const cluster = subjects.clusters.get(id)?.status;
-      return cluster !== undefined && checkedBy(cluster) === status.id && isClusterCritical(subjects, id);
-    });
-  return withAlerts(nodeStatus(status, allCutOff(subjects).has(status.id)), isCritical);
+    own.some((cluster) => checkedBy(cluster) === status.id && isClusterCritical(subjects, cluster.id));
+  const isCutOff = own.some((cluster) => cutOffOf(subjects)(cluster).includes(status.id));
+  return withAlerts(nodeStatus(status, isCutOff), isCritical);
 };
 
 /** A check is up or down like its node. */

@@ -18,17 +18,21 @@ export const createShownNumbers = (
 ) => {
   let rest = registry.groups.values();
   let renewedAt: Ms = -Infinity;
+  const lastAt = new WeakMap<Group, Ms>();
+  const renew = (group: Group | undefined, at: Instant): void => {
+    if (group === undefined || at.mono - (lastAt.get(group) ?? -Infinity) < ROUND_MS / 2) return;
+    lastAt.set(group, at.mono);
+    measure(group, at);
+    versions.touch(`c:${group.plan.id}`);
+  };
   return {
-    renew: (at: Instant): void => {
-      const { size } = registry.groups;
-      const owed = Math.min(size, Math.floor((at.mono - renewedAt) / Math.max(EACH_MS, ROUND_MS / size)));
+    renew,
+    renewSome: (at: Instant): void => {
+      const eachMs = Math.max(EACH_MS, ROUND_MS / registry.groups.size);
+      const owed = Math.round(Math.min(ROUND_MS, at.mono - renewedAt) / eachMs);
       if (owed > 0) renewedAt = at.mono;
-      for (let count = 0; count < owed; count += 1) {
-        const group = rest.next().value ?? (rest = registry.groups.values()).next().value;
-        if (group === undefined) return;
-        measure(group, at);
-        versions.touch(`c:${group.plan.id}`);
-      }
+      for (let count = 0; count < owed; count += 1)
+        renew(rest.next().value ?? (rest = registry.groups.values()).next().value, at);
     },
   };
 };

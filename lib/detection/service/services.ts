@@ -16,6 +16,8 @@ import type { SensitivityReport } from '../sensitivity.ts';
 export interface DetectionService {
   /** The changes since a version of the live state; 0 returns everything. */
   changesSince(version: number, limit?: number): LiveChanges;
+  /** Has the next changes include the latest numbers of a cluster. Otherwise, those of a large fleet take turns. */
+  renewNumbers(cluster: string): void;
   node(id: NodeId): NodeDetail | null;
   /** @param nodes absent: of all */
   heartbeatTargets(nodes?: ReadonlySet<NodeId>): HeartbeatTarget[];

@@ -765,6 +765,7 @@ prepared: async () => undefined, setAliases: async () => undefined, configure: a
   },
   detection: {
     changesSince: async () => live,
+    renewNumbers: async () => undefined,
     node: async (id) => (id === 'x' ? detail : null),
     heartbeatTargets: async () => [],
     lookAgain: async () => 0,

@@ -6,9 +6,13 @@ import { test } from 'node:test';
 import { NODE_FLAGS } from './node-flags.ts';
 
 const peersInReport = (flags: readonly string[]): string =>
-  execFileSync(process.execPath, [...flags, path.join(import.meta.dirname, 'testdata/report-of-sockets.ts')], {
-    encoding: 'utf8',
-  });
+  execFileSync(
+    process.execPath,
+    [...flags, path.join(import.meta.dirname, 'testdata/report-of-sockets.ts')],
+    {
+      encoding: 'utf8',
+    },
+  );
 
 test('a library that asks for a report doesn’t have the names of all peers looked up', () => {
   assert.match(peersInReport([]), /"localhost"/);

@@ -24,7 +24,7 @@ export interface OwnReport {
   readonly refusesClients: boolean;
   /** Its own count of the members, and ours; null: they agree. */
   readonly miscount: { readonly counted: number; readonly seen: number } | null;
-  /** Something else has yet to last long enough. */
+  /** A miscount may have yet to last. Unlike the other waits, that takes longer than a cluster stays unsettled. */
   readonly isWaiting?: true;
 }
 
@@ -93,7 +93,7 @@ export const createOwnReports = () => {
       ? stated.role === 'candidate' && fields.databaseState == null
       : stated.role === 'follower' && stated.leader === node;
     const miscount = miscountOf(view, fields);
-    const report: OwnReport = {
+    return {
       node,
       // They share one wait, because a member that starts again and again stays in none of them for long.
       states: states.filter(
@@ -106,8 +106,8 @@ export const createOwnReports = () => {
       isUnpromoted: isChosen && view.leader.state !== 'one' && hasLasted('chosen', PROMOTION_MS),
       refusesClients: at - refusedAt < REFUSING_MS,
       miscount: miscount !== null && hasLasted('miscount', MISCOUNT_MS) ? miscount : null,
+      ...(miscount !== null && { isWaiting: true }),
     };
-    return since.size === 0 ? report : { ...report, isWaiting: true };
   };
 
   return (nodes: readonly NodeId[], view: ClusterSnapshot, known: (node: NodeId) => Fields): OwnReport[] => {

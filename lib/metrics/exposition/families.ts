@@ -10,9 +10,14 @@ const hasAt = (body: Uint8Array, start: number, name: string): boolean => {
 };
 
 /** Whether a line is worth decoding. A byte order mark or an indent may precede its name. */
-const mayBeWanted = (body: Uint8Array, start: number, names: readonly string[]): boolean => {
-  if (start === 0 || (body[start] ?? 0) <= SPACE) return true;
-  for (const name of names) if (hasAt(body, start, name)) return true;
+const mayBeWanted = (
+  body: Uint8Array,
+  start: number,
+  byInitial: ReadonlyMap<number, readonly string[]>,
+): boolean => {
+  const initial = body[start] ?? 0;
+  if (start === 0 || initial <= SPACE) return true;
+  for (const name of byInitial.get(initial) ?? []) if (hasAt(body, start, name)) return true;
   return false;
 };
 
@@ -21,7 +26,7 @@ const mayBeWanted = (body: Uint8Array, start: number, names: readonly string[]):
  * rest of a large body. Doesn't support quoted metric names: lines that start with one are dropped.
  */
 export const onlyNames = (body: Uint8Array, names: ReadonlySet<string>): Uint8Array => {
-  const wanted = [...names];
+  const wanted = Map.groupBy(names, (name) => name.charCodeAt(0));
   let kept = '';
   for (let start = 0; start < body.length;) {
     const found = body.indexOf(NEWLINE, start);

@@ -11,14 +11,6 @@ export const REGEXP_FLAGS: readonly string[] = [
 /** Later versions may not know some flags, and would refuse to start. */
 const IS_NODE_26 = process.versions.node.startsWith('26.');
 
-const NODE_26_FLAGS = [
-  // Otherwise, every 64 MB of buffers start a collection of the whole heap.
-  '--external-memory-accounted-in-global-limit',
-  // Much code only runs at the start. By default, it stays compiled for six collections, or for good if it ran often.
-  '--flush-baseline-code',
-  '--bytecode-old-age=2',
-];
-
 /** What Node.js is started with for the server. */
 export const NODE_FLAGS: readonly string[] = [
   // In MB, for each of two halves. By default, the main thread keeps far more for new objects than it needs.
@@ -33,7 +25,8 @@ export const NODE_FLAGS: readonly string[] = [
   '--no-allocation-site-pretenuring',
   // Native libraries ask for a report when they load. For that, each thread would stop to look up the name of each socket's peer.
   '--report-exclude-network',
-  ...(IS_NODE_26 ? NODE_26_FLAGS : []),
+  // Otherwise, every 64 MB of buffers start a collection of the whole heap.
+  ...(IS_NODE_26 ? ['--external-memory-accounted-in-global-limit'] : []),
   ...REGEXP_FLAGS,
 ];
 

@@ -1,5 +1,7 @@
 import { Field } from './field.tsx';
 
+const LONG = 200;
+
 /** A form field with a list of values to choose from. */
 export const Choice = <Value extends string>({
   label,
@@ -14,6 +16,8 @@ export const Choice = <Value extends string>({
 }) => (
   <Field label={label}>
     <select
+      // A browser takes many seconds to add thousands of options one by one to a list that it already shows.
+      key={options.length > LONG ? 'long' : 'short'}
       className="select min-w-0"
       value={value}
       onChange={({ target }) => {

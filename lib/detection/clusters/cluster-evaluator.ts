@@ -220,9 +220,11 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
   };
 
   return {
-    /** Brings the numbers of a cluster up to date, which rest with its verdict. */
-    measure: (group: Group, at: Instant): void => {
-      if (schedule.isResting(group, at.mono) && !isPaused(group, at)) group.measure(at);
+    /** Brings the numbers of a cluster up to date, which rest with its verdict. @returns whether it rests */
+    measure: (group: Group, at: Instant): boolean => {
+      if (!schedule.isResting(group, at.mono) || isPaused(group, at)) return false;
+      group.measure(at);
+      return true;
     },
     takeClues: (cluster: string, found: Clues): void => {
       const group = registry.groups.get(cluster);

@@ -98,6 +98,14 @@ test('a cluster whose statuses stop arriving doesn’t rest on the last ones', (
   );
 });
 
+test('an open page doesn’t make a cluster whose news is waiting look evaluated', () => {
+  const { step, state } = start();
+  step({ kind: 'maintained', nodes: ['n1'] });
+  const version = state.versions.of('c:kv');
+  step({ kind: 'snapshot-wanted' });
+  assert.equal(state.versions.of('c:kv'), version);
+});
+
 test('somebody who asks gets verdicts that rest on the next readings', () => {
   const { run, step, group, now } = start();
   const askedAt = now();

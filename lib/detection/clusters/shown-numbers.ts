@@ -10,11 +10,11 @@ const EACH_MS: Ms = 10;
 
 /**
  * Renews the numbers of clusters in turn, while somebody reads them.
- * @param measure brings those of one up to date
+ * @param measure brings those of one up to date, and says whether it rests
  */
 export const createShownNumbers = (
   { registry, versions }: Pick<EvaluatorOptions, 'registry' | 'versions'>,
-  measure: (group: Group, at: Instant) => void,
+  measure: (group: Group, at: Instant) => boolean,
 ) => {
   let rest = registry.groups.values();
   let renewedAt: Ms = -Infinity;
@@ -22,8 +22,8 @@ export const createShownNumbers = (
   const renew = (group: Group | undefined, at: Instant): void => {
     if (group === undefined || at.mono - (lastAt.get(group) ?? -Infinity) < ROUND_MS / 2) return;
     lastAt.set(group, at.mono);
-    measure(group, at);
-    versions.touch(`c:${group.plan.id}`);
+    // For any other, a new version would count as an evaluation, and hide that this monitor is late.
+    if (measure(group, at)) versions.touch(`c:${group.plan.id}`);
   };
   return {
     renew,

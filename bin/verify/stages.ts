@@ -57,9 +57,10 @@ const step = async (
     timeout: minutes * 60_000,
     killSignal: 'SIGINT', // lets Playwright report the test that was running
   });
-  const [code] = await once(child, 'exit');
+  const [code, signal] = await once(child, 'exit');
   if (child.killed) record('failed', `${name} (stopped after ${minutes} minutes)`);
-  else record(code === 0 ? 'passed' : 'failed', name);
+  else if (code === 0) record('passed', name);
+  else record('failed', `${name} (${signal ?? `exit code ${code}`})`);
 };
 
 const script = (name: string, ...args: string[]): Promise<void> =>

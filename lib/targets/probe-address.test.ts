@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { RequestListener } from 'node:http';
-import { createServer as createTcpServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 
 import { parseTargetUrl } from '#lib/model/targets/target-url.ts';
 import type { TargetUrl } from '#lib/model/targets/target-url.ts';
+import { serveTcp } from '#lib/probes/testdata/greeting-servers.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
 import { startKafkaNode } from '#lib/systems/kafka/testdata/kafka-node.ts';
 
@@ -81,35 +80,29 @@ test('detects an etcd member by its status, with all members it lists', async ()
   );
 });
 
-test('detects a ZooKeeper member at its client port, which does not speak HTTP', async () => {
-  const server = createTcpServer((socket) =>
+test('detects a ZooKeeper member at its client port, which does not speak HTTP', async (t) => {
+  const { address } = await serveTcp(t, (socket) =>
     socket.once('data', (sent: Buffer) =>
       socket.end(sent.toString() === 'srvr' ? 'Zxid: 0x400000080\nMode: follower\n' : ''),
     ),
-  ).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const url = urlOf(`127.0.0.1:${(server.address() as AddressInfo).port}`);
-  const seen = await probeAddress(url, connector, () => performance.now());
-  server.close();
+  );
+  const seen = await probeAddress(urlOf(address), connector, () => performance.now());
   assert.deepEqual(
     [kinds(seen), seen.found[0]?.what],
     [['zookeeper', 'tcp'], 'zookeeper, follower, epoch 4'],
   );
 });
 
-test('ClickHouse Keeper speaks the commands of ZooKeeper, but isn’t taken for it', async () => {
+test('ClickHouse Keeper speaks the commands of ZooKeeper, but isn’t taken for it', async (t) => {
   const replies: Readonly<Record<string, string>> = {
     srvr: 'ClickHouse Keeper version: v25.10.7.1-stable\nOutstanding: 0\nZxid: 0x22\nMode: leader\n',
     lgif: 'last_log_idx\t34\nlast_log_term\t3\n',
     mntr: 'zk_version\tv25.10.7.1-stable\nzk_server_state\tleader\nzk_followers\t2\n',
   };
-  const server = createTcpServer((socket) =>
+  const { address } = await serveTcp(t, (socket) =>
     socket.once('data', (sent: Buffer) => socket.end(replies[sent.toString()] ?? '')),
-  ).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const url = urlOf(`127.0.0.1:${(server.address() as AddressInfo).port}`);
-  const seen = await probeAddress(url, connector, () => performance.now());
-  server.close();
+  );
+  const seen = await probeAddress(urlOf(address), connector, () => performance.now());
   assert.deepEqual(
     [kinds(seen), seen.found[0]?.what],
     [['clickhouse-keeper', 'tcp'], 'clickhouse-keeper, leader, term 3'],
@@ -163,18 +156,14 @@ test('reports why an address does not respond or is blocked', async () => {
 });
 
 test('detects a member that takes longer to answer than monitoring would wait', async (t) => {
-  const server = createTcpServer((socket) =>
-    socket
-      .on('error', () => undefined)
-      .once('data', (sent: Buffer) => {
-        if (sent.toString() === 'srvr')
-          setTimeout(() => socket.end('Zxid: 0x400000080\nMode: follower\n'), 1500);
-        else socket.end();
-      }),
-  ).listen(0, '127.0.0.1');
-  t.after(() => server.close());
-  await once(server, 'listening');
-  const url = urlOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const { address } = await serveTcp(t, (socket) =>
+    socket.once('data', (sent: Buffer) => {
+      if (sent.toString() === 'srvr')
+        setTimeout(() => socket.end('Zxid: 0x400000080\nMode: follower\n'), 1500);
+      else socket.end();
+    }),
+  );
+  const url = urlOf(`http://${address}`);
   assert.deepEqual(kinds(await probeAddress(url, connector, () => performance.now())), ['zookeeper', 'tcp']);
 });
 

@@ -15,7 +15,7 @@ const failuresOf = (tests: string): string[] => {
   const reporter = `--test-reporter=${path.join(import.meta.dirname, 'node-reporter.ts')}`;
   const { status } = spawnSync(process.execPath, ['--test', '--test-isolation=none', reporter, file], {
     cwd: folder.path,
-    env: { [RESULTS]: results },
+    env: { ...process.env, NODE_TEST_CONTEXT: undefined, [RESULTS]: results }, // a run of its own
   });
   assert.equal(status, 1);
   return readFileSync(results, 'utf8')

@@ -14,6 +14,7 @@ import { heardCounts } from '../series/series.ts';
 import { failingSince, silentSince } from '../nodes/monitored-node.ts';
 import type { EvaluatorOptions } from '../nodes/node-evaluator.ts';
 import { isUnreachable } from '../nodes/unreachable.ts';
+import { SETTLING_MS } from '../self/self-monitoring.ts';
 import type { Schedule } from './schedule.ts';
 import { isReportDelayed, isSettling } from './settling.ts';
 
@@ -204,6 +205,12 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
       return false;
     }
     if (isSettling(health, group, output.projection().nodes, at) || !isReady(group, at)) return false;
+    const expiredMs = at.mono - (group.restsUntil() ?? Infinity);
+    if (expiredMs >= 0) {
+      // A report lasts for an interval and a timeout. If we are late, it expires before the next one has had its time.
+      if (expiredMs < SETTLING_MS && health.holds(at.mono) && !registry.changed.has(group)) return false;
+      schedule.unsettle(group, at.mono);
+    }
     try {
       const wasPrimary = group.isPrimary();
       evaluate(group, at);

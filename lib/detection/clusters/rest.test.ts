@@ -17,7 +17,7 @@ const start = () => {
   const loaded = loadConfig(JSON.stringify({ clusters: [{ name: 'kv', system: 'raft', members }] }), 'q.yml');
   assert.ok(loaded.ok);
   const monitor = createMonitor({ name: 'm', boot: 'b' });
-  const world = { term: 2, silent: '', isUnread: false };
+  const world = { term: 2, silent: '', unread: [] as string[] };
   let now = 0;
   /** The values of the commit index's series. */
   const written: number[] = [];
@@ -49,7 +49,7 @@ const start = () => {
         for (const spec of monitor.state.probes().values())
           if (
             spec.endpoint === 'liveness' ||
-            (spec.reads === 'status' && spec.node !== world.silent && !world.isUnread)
+            (spec.reads === 'status' && spec.node !== world.silent && !world.unread.includes(spec.node))
           )
             step({ kind: 'answer', key: spec.key, answer: answerTo(spec) });
       step({ kind: 'tick', loopCounters: { main: now, data: now } });
@@ -60,7 +60,8 @@ const start = () => {
   step({ kind: 'configured', config: loaded.config, discovered: new Map() });
   run(25_000);
   const group = monitor.state.groups.get('kv') ?? assert.fail();
-  return { world, run, step, written, group, state: monitor.state, now: () => now };
+  const stall = (ms: Ms): void => void (now += ms);
+  return { world, run, stall, step, written, group, state: monitor.state, now: () => now };
 };
 
 test('a calm cluster is evaluated once a minute, and news in the next tick', () => {
@@ -90,12 +91,39 @@ test('pages and series get the latest numbers of a cluster that isn’t evaluate
 
 test('a cluster whose statuses stop arriving doesn’t rest on the last ones', () => {
   const { world, run, group } = start();
-  world.isUnread = true;
+  world.unread = MEMBERS;
   run(4000);
   assert.deepEqual(
     group.status()?.members.map(({ role }) => role),
     ['unknown', 'unknown', 'unknown'],
   );
+});
+
+test('a reading that expires is news, even if the cluster stays healthy', () => {
+  const { world, run, group, state, now } = start();
+  world.unread = ['n3'];
+  run(1500);
+  run(2000, () => assert.ok(group.status()?.level === 'healthy' && !state.isResting(group, now())));
+});
+
+test('a round of requests that our short stalls have skipped doesn’t make a cluster look unread', () => {
+  const { run, stall, group, state, now } = start();
+  for (const ms of [900, 50, 950]) {
+    run(TICK_MS);
+    stall(ms);
+  }
+  run(2000, () => assert.equal(group.status()?.level, 'healthy'));
+  assert.ok(state.isResting(group, now()));
+});
+
+test('our stalls don’t hide for long that statuses have stopped arriving', () => {
+  const { world, run, stall, group } = start();
+  world.unread = MEMBERS;
+  for (let round = 0; round < 8; round += 1) {
+    stall(400);
+    run(100);
+  }
+  assert.equal(group.status()?.level, 'degraded');
 });
 
 test('an open page doesn’t make a cluster whose news is waiting look evaluated', () => {

@@ -54,11 +54,11 @@ test('a cluster in trouble is evaluated each second', () => {
   assert.deepEqual(first.times, [20_000, 21_000, 22_000]);
 });
 
-test('a reading that expires is news', () => {
+test('a rest ends when a reading expires', () => {
   const { first, run } = start(1);
   first.isRead = false;
   run(30_000);
-  assert.deepEqual([first.times[0], first.times.at(-1), first.times.length], [22_000, 37_000, 16]);
+  assert.deepEqual(first.times, [22_000]);
 });
 
 test('news comes first, and for 15 s every reading counts', () => {

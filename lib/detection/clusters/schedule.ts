@@ -61,10 +61,7 @@ export const createSchedule = <Cluster extends Scheduled>(changed: Set<Cluster>)
   };
   /** As a follower does with its election timer, it only looks at what has arrived meanwhile when the time is up. */
   const isDue = (cluster: Cluster, timer: Timer, at: Ms): boolean => {
-    if (at < timer.dueAt || !timer.isResting) return at >= timer.dueAt;
-    renew(cluster, timer, at);
-    // A reading that expires is news, unlike the end of the longest rest.
-    if (at >= timer.dueAt && at < timer.evaluatedAt + LONGEST_MS) unsettle(cluster, at);
+    if (at >= timer.dueAt && timer.isResting) renew(cluster, timer, at);
     return at >= timer.dueAt;
   };
   return {

@@ -1,4 +1,4 @@
-import { createContext, use, useCallback, useMemo } from 'react';
+import { createContext, use, useMemo } from 'react';
 
 import { useInstant } from '#components/shell/instant.tsx';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -53,28 +53,17 @@ export const useIncidentOf = (
   incidents: readonly IncidentDto[] | undefined,
 ): ((event: EventDto) => IncidentDto | undefined) => {
   const { clusters } = useSnapshot();
-  const agreeing = clusters
-    .filter(({ quorum }) => quorum !== null)
-    .map(({ id }) => id)
-    .join(' ');
-  return useCallback(
-    (event) => {
-      const known = new Set(agreeing.split(' '));
-      return incidents?.find((incident) =>
-        isOfIncident(
-          {
-            id: incident.id,
-            since: Date.parse(incident.since),
-            endedAt: incident.endedAt === null ? null : Date.parse(incident.endedAt),
-            clusters: incident.clusters.map(({ id }) => id),
-            nodes: incident.nodes,
-            service: incident.service,
-          },
-          { ...event, at: Date.parse(event.at) },
-          (id) => known.has(id),
-        ),
-      );
-    },
-    [incidents, agreeing],
-  );
+  return useMemo(() => {
+    const agreeing = new Set(clusters.flatMap(({ id, quorum }) => (quorum === null ? [] : id)));
+    const parsed = (incidents ?? []).map((incident) => ({
+      ...incident,
+      since: Date.parse(incident.since),
+      endedAt: incident.endedAt === null ? null : Date.parse(incident.endedAt),
+      clusters: incident.clusters.map(({ id }) => id),
+    }));
+    return (event) => {
+      const logged = { ...event, at: Date.parse(event.at) };
+      return incidents?.[parsed.findIndex((each) => isOfIncident(each, logged, (id) => agreeing.has(id)))];
+    };
+  }, [incidents, clusters]);
 };

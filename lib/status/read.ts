@@ -1,5 +1,6 @@
 import 'server-only';
 
+import { withSparks } from '#lib/detection/api/recorded-state.ts';
 import type { State } from '#lib/detection/api/state.ts';
 import { SILENCE_STANDS_OUT_PHI } from '#lib/detection/live.ts';
 import type { LiveCluster, LiveNode } from '#lib/detection/live.ts';
@@ -30,7 +31,7 @@ import {
   nodeRowDto,
   replicationGroupDto,
 } from './dto.ts';
-import type { ClustersState } from './dto.ts';
+import type { ClustersState, Strips } from './dto.ts';
 import { heartbeatTargetDto, statusDto } from './monitor-dto.ts';
 import type {
   ClusterDto,
@@ -53,6 +54,11 @@ export interface ReadOptions {
   readonly at?: Ms | null;
 }
 
+interface ClusterOptions extends ReadOptions {
+  /** Absent: those of the last six hours. */
+  readonly strips?: Strips;
+}
+
 /**
  * The status of the monitor itself. For a past time, self-monitoring and the configuration error come from the
  * event log; everything else is current.
@@ -62,11 +68,19 @@ export const readStatus = async ({ lang, at = null }: ReadOptions): Promise<Stat
   return statusDto(await snapshot(engine, at).health(), engine, lang);
 };
 
-const readClustersState = async (at: Ms | null): Promise<ClustersState> => {
+/** Some clusters, worst first, with all that their rows are made of. */
+const readClustersState = async (
+  { at = null, strips: given }: ClusterOptions,
+  isWanted: (id: string) => boolean,
+): Promise<ClustersState & { readonly wanted: readonly LiveCluster[] }> => {
   const engine = live();
   const subjects = await snapshot(engine, at).subjects();
-  const strips = await (at === null ? liveStrips(engine, subjects) : pastStrips(engine, subjects.at));
-  return { ...subjects, strips };
+  const sorted = sortClusters(subjects, isWanted);
+  const [strips, wanted] = await Promise.all([
+    given ?? (at === null ? liveStrips(engine, subjects) : pastStrips(engine, at)),
+    at === null ? sorted : withSparks(engine, sorted, at),
+  ]);
+  return { ...subjects, strips, wanted };
 };
 
 /** Worst first, then by name, so that the order is stable. */
@@ -95,21 +109,20 @@ export const readBriefClusters = async (lang: Lang, most: number): Promise<Clust
 };
 
 export const readClusters = async (
-  { lang, at = null }: ReadOptions,
+  options: ClusterOptions,
   isWanted: (id: string) => boolean = () => true,
 ): Promise<ClustersDto> => {
-  const shown = await readClustersState(at);
-  const wanted = sortClusters(shown, isWanted);
+  const shown = await readClustersState(options, isWanted);
   return {
     at: iso(shown.at),
-    clusters: await mapInTurns(wanted, (each) => clusterRowDto(each, shown, lang)),
+    clusters: await mapInTurns(shown.wanted, (each) => clusterRowDto(each, shown, options.lang)),
   };
 };
 
 export const readCluster = async (id: string, { lang, at = null }: ReadOptions): Promise<ClusterDto> => {
   if (at === null) await live().detection.renewNumbers(id);
-  const shown = await readClustersState(at);
-  const cluster = shown.clusters.get(id);
+  const shown = await readClustersState({ lang, at }, (each) => each === id);
+  const [cluster] = shown.wanted;
   if (cluster === undefined) throw new Problem('not-found', `no cluster is called "${id}"`);
   return clusterDto(cluster, shown, lang);
 };

@@ -185,19 +185,31 @@ const sparkOf = (history: NodeDetail['phiHistory'], at: Ms): (number | null)[] =
   });
 };
 
-const mostSuspectAt = async (
-  engine: DetectionServices,
+/** Without its `spark`: see `withSparks`. */
+const mostSuspectIn = (
   { members }: ClusterStatus,
   nodes: ReadonlyMap<NodeId, LiveNode>,
-  at: Ms,
-): Promise<LiveCluster['mostSuspect']> => {
+): LiveCluster['mostSuspect'] => {
   const known = members.flatMap(({ node }) => {
     const { phi = null, downLimit = null, status } = nodes.get(node) ?? {};
     return isMaintained(status) || phi === null || downLimit === null ? [] : [{ node, phi, downLimit }];
   });
   const [most] = known.toSorted((a, b) => b.phi / b.downLimit - a.phi / a.downLimit);
-  return most === undefined ? null : { ...most, spark: sparkOf(await phiHistory(engine, most.node, at), at) };
+  return most === undefined ? null : { ...most, spark: [] };
 };
+
+/** Adds the recent φ to clusters of a past time. That takes a query for each, which most readers don't need. */
+export const withSparks = (
+  engine: DetectionServices,
+  clusters: readonly LiveCluster[],
+  at: Ms,
+): Promise<LiveCluster[]> =>
+  Promise.all(
+    clusters.map(async ({ mostSuspect: most, ...cluster }) => ({
+      ...cluster,
+      mostSuspect: most && { ...most, spark: sparkOf(await phiHistory(engine, most.node, at), at) },
+    })),
+  );
 
 /** What is recorded about a past time. */
 export interface Recorded {
@@ -210,15 +222,10 @@ const read = async (engine: DetectionServices, at: Ms): Promise<Recorded> => {
   const [json, numbers] = await Promise.all([engine.history.projectionAt(at), engine.past.numbers(at)]);
   const projection = projectionFromJson(json);
   const nodes = nodesAt(projection, numbers, at);
-  const clusters = await Promise.all(
-    [...projection.clusters.values()].map(async (status): Promise<[ClusterId, LiveCluster]> => [
-      status.id,
-      {
-        ...clusterAt(status, projection, numbers),
-        mostSuspect: await mostSuspectAt(engine, status, nodes, at),
-      },
-    ]),
-  );
+  const clusters = Array.from(projection.clusters, ([id, status]): [ClusterId, LiveCluster] => [
+    id,
+    { ...clusterAt(status, projection, numbers), mostSuspect: mostSuspectIn(status, nodes) },
+  ]);
   const monitor = { ...projection.monitor, stallSeconds: null };
   return { state: { at, nodes, clusters: new Map(clusters), monitor }, projection, numbers };
 };

@@ -10,6 +10,7 @@ import type { Translate } from '#lib/messages/translator.ts';
 import type { CriticalDto } from '#lib/status/critical-schema.ts';
 import { readCritical } from '#lib/status/critical.ts';
 import type { CriticalQuery } from '#lib/status/critical.ts';
+import { NO_STRIPS } from '#lib/status/dto.ts';
 import { readClusters } from '#lib/status/read.ts';
 import { snapshot } from '#lib/status/snapshot.ts';
 import { kindsOf, worstFirst, worstVerdict } from '#lib/status/summaries/clusters.ts';
@@ -59,10 +60,10 @@ export const servicesFor = ({ at }: EmbedOptions, limit: number): Promise<Infras
 
 const MAX_HOSTS = 1000;
 
-/** All clusters as the Overview has them: worst first, by kind, and with its headline. */
+/** All clusters as the Overview has them: worst first, by kind, and with its headline. They have no strips. */
 export const readAllClusters = async (options: EmbedOptions) => {
   const [{ at, clusters }, { nodes }, incidents, services, critical] = await Promise.all([
-    readClusters(options),
+    readClusters({ ...options, strips: NO_STRIPS }),
     snapshot(live(), options.at).state(),
     incidentsFor(options),
     promptOr<InfrastructureDto | undefined>(servicesFor(options, MAX_HOSTS), undefined),

@@ -9,8 +9,10 @@ import { isVariant } from '#lib/model/event-variant.ts';
 import { clusterStatus, isWell, ownStatusOf } from '#lib/model/status.ts';
 import type { Status } from '#lib/model/status.ts';
 import type { Ms } from '#lib/model/time.ts';
+import { NO_STRIPS } from '#lib/status/dto.ts';
 import { readCluster, readClusters, readNode, readNodes, readTimeline } from '#lib/status/read.ts';
 import type { ClusterRowDto, NodeDto, TimelineDto } from '#lib/status/schema.ts';
+import { remembered } from '#lib/status/subjects.ts';
 import { availabilityHeadline, maintenanceOf } from '#lib/status/summaries/availability.ts';
 import { consensusHeadline } from '#lib/status/summaries/consensus.ts';
 import { withCritical } from '#lib/status/summaries/critical.ts';
@@ -63,8 +65,10 @@ const lanesBefore = async (
   return (await readTimeline({ from: to - options.rangeMs, to, cluster, node: null, kinds: [kind] })).lanes;
 };
 
+const bySubject = remembered((lanes: Lanes) => new Map(lanes.map((lane) => [lane.subject, lane.segments])));
+
 const stripOf = (cluster: ClusterRowDto, lanes: Lanes): ClusterRowDto['summary']['strip'] =>
-  (lanes.find((lane) => lane.subject === cluster.id)?.segments ?? []).flatMap(({ from, to, value }) => {
+  (bySubject(lanes).get(cluster.id) ?? []).flatMap(({ from, to, value }) => {
     const level = LEVELS.find((known) => known === value);
     return level === undefined ? [] : [{ from, to, level }];
   });
@@ -116,7 +120,7 @@ const readOverview = async (options: EmbedOptions): Promise<EmbedOf<'overview'>>
 
 const uptimeIn = (lanes: TimelineDto['lanes'], id: string): ReturnType<typeof uptimeOf> =>
   uptimeOf(
-    (lanes.find(({ subject }) => subject === id)?.segments ?? []).map((segment) => ({
+    (bySubject(lanes).get(id) ?? []).map((segment) => ({
       ...segment,
       from: Date.parse(segment.from),
       to: Date.parse(segment.to),
@@ -127,7 +131,7 @@ const uptimeIn = (lanes: TimelineDto['lanes'], id: string): ReturnType<typeof up
 const readUptime = async (options: EmbedOptions): Promise<EmbedOf<'uptime'>> => {
   const { at, clusters } =
     options.cluster === null
-      ? await readClusters(readOptions(options))
+      ? await readClusters({ ...readOptions(options), strips: NO_STRIPS })
       : await rowOf(options).then((row) => ({ at: row.at, clusters: [row] }));
   const lanes = await lanesBefore(options, at, 'level', options.cluster);
   const rows = clusters.map((cluster): EmbedOf<'uptime'>['clusters'][number] => {

@@ -4,16 +4,17 @@ import type { AllTitles } from '#lib/model/titles.ts';
 
 import type { EmbedDto } from './schema.ts';
 
-const textsIn = (value: unknown): string[] => {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+const textsIn = (value: unknown, texts = new Set<string>()): Set<string> => {
+  if (typeof value === 'string') texts.add(value);
+  else if (typeof value === 'object') for (const each of Object.values(value ?? {})) textsIn(each, texts);
+  return texts;
 };
 
 /** The titles of what a panel names anyway. Its readers must not learn what else there is. */
 export const titlesOfPanel = (data: EmbedDto, all: AllTitles): AllTitles => {
   // The labels of queries are the user's own, and services have no titles.
   const texts = ['chart', 'dashboard', 'tile', 'services'].includes(data.panel) ? [] : textsIn(data);
-  const ids = new Set([...new Set(texts)].flatMap(partsOfList).map((id) => id.replace(/^host /, '')));
+  const ids = new Set([...texts].flatMap(partsOfList).map((id) => id.replace(/^host /, '')));
   const named = (kind: keyof AllTitles): Record<string, string> =>
     Object.fromEntries(
       [...ids].flatMap((id) => {

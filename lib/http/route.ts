@@ -76,6 +76,8 @@ export interface Description extends OtherFields {
   readonly isDryRun?: boolean;
   /** It changes several resources, and its handler records each in the audit log. */
   readonly isSelfAudited?: boolean;
+  /** What the audit log compares before and after it. Absent: the response to a `GET` of its resource. */
+  readonly auditedState?: (id: string) => Promise<unknown>;
   /**
    * Whether tokens for one cluster can use it: its answer is only about the cluster in its path or parameters, or the
    * handler considers `principal().cluster`.

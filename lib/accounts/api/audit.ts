@@ -112,7 +112,7 @@ export const audited = async (
     (await own.read(`${collection.replace(/s$/, '')}/${of}`)) ??
     itemIn(await own.read(collection), of);
   /** A busy or dead thread must not hold up a change. */
-  const stateOf = (of: string): Promise<unknown> => promptOr(find(of), null);
+  const stateOf = (of: string): Promise<unknown> => promptOr((route.auditedState ?? find)(of), null);
   const keys = keysOf([...own.bodies(`${collection}/${id ?? 'x'}`), ...own.bodies(collection)]);
   // A PUT may set a part that the resource's own body doesn't have, such as the overrides of a rule.
   const isOwnKnown = route.body !== undefined && (keys.length === 0 || route.method === 'put');

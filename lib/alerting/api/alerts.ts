@@ -1,6 +1,7 @@
 import 'server-only';
 
 import { eventsIn } from '#lib/events/api/read-events.ts';
+import type { EventRange } from '#lib/events/api/read-events.ts';
 import { acknowledgedUntil } from '#lib/events/projection.ts';
 import type { AlertStatus } from '#lib/events/projection.ts';
 import { alertOf } from '#lib/events/reduce.ts';
@@ -35,7 +36,7 @@ const LISTED_STATES = ['firing', 'pending', 'suppressed', 'resolved'] as const;
 const ACTIVE = ['firing', 'pending', 'suppressed'] as const;
 
 /** The alerts that resolved in a range, if they had fired. */
-const resolvedIn = async (engine: AlertingServices, range: { from: Ms; to: Ms }): Promise<Listed[]> =>
+const resolvedIn = async (engine: AlertingServices, range: Omit<EventRange, 'kinds'>): Promise<Listed[]> =>
   (await eventsIn(engine, { ...range, kinds: ['alert.resolved'] })).events.flatMap((event) => {
     const status = alertOf(event);
     return status === null || status.firedAt === null ? [] : [{ status, resolvedAt: event.at }];
@@ -213,7 +214,11 @@ export const ALERTS_QUERY = {
  * @param only the ids of the alerts to return; absent: all
  */
 export const readAlerts = async (
-  query: Omit<QueryOf<typeof ALERTS_QUERY>, 'q' | 'id' | 'whole'> & Partial<QueryOf<typeof ALERTS_QUERY>>,
+  query: Omit<QueryOf<typeof ALERTS_QUERY>, 'q' | 'id' | 'whole'> &
+    Partial<QueryOf<typeof ALERTS_QUERY>> & {
+      /** None of the alerts in question resolved earlier. A large fleet has thousands a day. */
+      readonly since?: Ms;
+    },
   only: ReadonlySet<string> | null = query.id == null ? null : new Set([query.id]),
 ): Promise<AlertsDto> => {
   if (countTerms(query.q ?? '') > MAX_FILTER_TERMS)
@@ -241,8 +246,9 @@ export const readAlerts = async (
   const needsResolved = states.includes('resolved') || (only ?? cluster ?? incident) !== null;
   // This waits until the log has all events up to now, so it comes before any read of the log.
   const active = await now.alerts(needsResolved ? { ...asked, states: [] } : asked);
+  const range = { from: Math.max(lastDay.from, query.since ?? -Infinity), to: at, alert: query.id ?? null };
   const readResolved = (): Promise<Listed[]> =>
-    states.includes('resolved') ? resolvedIn(engine, lastDay) : resolvedIn(engine, lastDay).catch(() => []);
+    states.includes('resolved') ? resolvedIn(engine, range) : resolvedIn(engine, range).catch(() => []);
   const listing = needsResolved ? await now.alerts(asked, await readResolved()) : active;
   const shown = listing.alerts.slice(start);
   const ids = shown.map(({ status }) => status.id);

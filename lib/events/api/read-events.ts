@@ -25,6 +25,8 @@ export interface EventRange {
   readonly to: Ms | null;
   /** None: all kinds. */
   readonly kinds: readonly string[];
+  /** Only those about the alert with this id. */
+  readonly alert?: string | null;
   readonly order?: 'newest' | 'oldest';
 }
 

@@ -20,7 +20,6 @@ import { AT, choices, LANG, page, text } from '#lib/http/query.ts';
 import type { QueryOf } from '#lib/http/query.ts';
 import type { Lang } from '#lib/messages/lang.ts';
 import type { Effect } from '#lib/model/clusters/finding.ts';
-import type { ClusterScope } from '#lib/model/rights/cluster-scope.ts';
 import type { Event } from '#lib/model/event.ts';
 import type { ClusterId, NodeId } from '#lib/model/clusters/node.ts';
 import { effectDuring } from '#lib/model/clusters/uptime.ts';
@@ -287,7 +286,7 @@ const impactsOf = async (
 
 /** An incident's alerts, each in its latest state. For a closed incident, as of the time it was closed. */
 const alertsOf = async (
-  { id, closedAt }: Shown,
+  { id, since, closedAt }: Shown,
   at: Ms | null,
   lang: Lang,
 ): Promise<IncidentPageDto['alerts']> => {
@@ -295,6 +294,7 @@ const alertsOf = async (
     state: ['firing', 'pending', 'suppressed', 'resolved'],
     cluster: null,
     incident: id,
+    since: since - AROUND_MS,
     limit: MAX_HISTORY,
     cursor: null,
     at: closedAt ?? at,
@@ -396,7 +396,3 @@ export const closeIncident = async (id: string): Promise<void> => live().inciden
 
 export const noteIncident = async (id: string, note: string, author: string | undefined): Promise<void> =>
   live().incidents.note(id, note, author ?? actor());
-
-/** @throws Problem `not-found` */
-export const scopeOfIncident = async (id: string): Promise<ClusterScope> =>
-  (await readIncidentHead(id, { at: null, lang: 'en' })).clusters.map((cluster) => cluster.id);

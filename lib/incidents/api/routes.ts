@@ -9,10 +9,20 @@ import {
   noteIncident,
   ownIncident,
   readIncident,
+  readIncidentHead,
   readIncidents,
-  scopeOfIncident,
 } from './incidents.ts';
 import { IncidentPageSchema, IncidentsSchema, NoteRequestSchema, OwnerRequestSchema } from './schema.ts';
+import type { IncidentDto } from './schema.ts';
+
+const headOf = (id: string): Promise<IncidentDto> => readIncidentHead(id, { at: null, lang: 'en' });
+
+/** For changes. The whole incident has its history, which is slow to read and would fill the audit log. */
+const OF_INCIDENT = {
+  auditedState: headOf,
+  clusterScope: async ({ params }: { readonly params: { readonly incident: string } }): Promise<string[]> =>
+    (await headOf(params.incident)).clusters.map(({ id }) => id),
+};
 
 export const incidentRoutes = [
   route('get /api/incidents', {
@@ -39,24 +49,24 @@ export const incidentRoutes = [
   route('put /api/incidents/{incident}/owner', {
     summary: 'Assign or release an open incident',
     body: OwnerRequestSchema,
-    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    ...OF_INCIDENT,
     handle: ({ params, body }) => ownIncident(params.incident, body.owner),
   }),
   route('post /api/incidents/{incident}/look-again', {
     summary: 'Inspect the members of an open incident again, at most twice a minute',
     answer: LookAgainSchema,
-    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    ...OF_INCIDENT,
     handle: ({ params }) => lookAgain(params.incident),
   }),
   route('post /api/incidents/{incident}/close', {
     summary: 'Close an incident that is over, without waiting for a quiet minute',
-    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    ...OF_INCIDENT,
     handle: ({ params }) => closeIncident(params.incident),
   }),
   route('post /api/incidents/{incident}/notes', {
     summary: 'Add a note to an incident, also after its end',
     body: NoteRequestSchema,
-    clusterScope: ({ params }) => scopeOfIncident(params.incident),
+    ...OF_INCIDENT,
     handle: ({ params, body }) => noteIncident(params.incident, body.note, body.author),
   }),
 ];

@@ -127,6 +127,27 @@ test('a pod with a new address is the same member', () => {
   assert.equal(run({ a: ZK_LEADER, b: ZK, d: moving }), 'job healthy a');
 });
 
+test('a healthy cluster rests while its data grows', () => {
+  const size = ['etcd_server_quota_backend_bytes 1e9', 'etcd_mvcc_db_total_size_in_bytes rising'];
+  const rising = (lines: Lines): Lines =>
+    lines.map((line) => line.replace(/(index|znode_count) \d+/i, '$1 rising'));
+  const cases = Object.entries(ROLES).map(([name, [leader, follower]]): [string, Scrapes] => [
+    name,
+    three(rising(leader), rising(follower)),
+  ]);
+  cases.push(['etcd', { a: etcd('a', ...size), b: etcd('b', ...size), c: etcd('c', ...size) }]);
+  const restless = cases.filter(([, scrapes]) => {
+    const { run, inspect } = createWorld();
+    assert.equal(run(scrapes), 'job healthy a');
+    const [state, now] = inspect();
+    return !state.isResting(state.groups.get('job') ?? assert.fail(), now);
+  });
+  assert.deepEqual(
+    restless.map(([name]) => name),
+    [],
+  );
+});
+
 test('etcd at its quota accepts no writes', () => {
   const at = (size: number, alarms: number): string =>
     judged({

@@ -66,6 +66,7 @@ export const etcdByMetrics: System = {
   },
   liveness: 'metrics',
   fields: { metrics, health },
+  measures: ['quotaUsed'],
   leadership: 'newest-term',
 };
 

@@ -42,7 +42,7 @@ const CONSUL_MARKERS = ['consul_raft_applied_index', 'consul_raft_thread_main_sa
 /** Consul's telemetry. Only a leader measures `lastContact`, whose quantiles cover the last seconds. */
 export const consulSeries: SeriesSource = {
   id: 'consul',
-  system: { ...consul, leadership: 'newest-term' },
+  system: { ...consul, leadership: 'newest-term', measures: ['isServer'] },
   markers: CONSUL_MARKERS,
   // Clients have many metrics of servers, at 0. `consul_server_isLeader` is one of them.
   isMember: ({ value }) => value > 0,
@@ -72,7 +72,7 @@ export const consulExporterSeries: SeriesSource = {
 /** Nomad's telemetry. */
 export const nomadSeries: SeriesSource = {
   id: 'nomad',
-  system: { ...nomad, leadership: 'newest-term' },
+  system: { ...nomad, leadership: 'newest-term', measures: ['isServer'] },
   markers: ['nomad_raft_appliedIndex'],
   clusterLabels: ['region'],
   rules: raftRules('nomad', {

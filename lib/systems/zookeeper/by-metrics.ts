@@ -64,7 +64,7 @@ export const zookeeperJmxSeries: SeriesSource = {
 /** Exporters that convert the response to `mntr`. */
 export const zookeeperExporterSeries: SeriesSource<'znodes' | 'leads'> = {
   id: 'zookeeper-exporter',
-  system: zookeeper,
+  system: { ...zookeeper, measures: ['znodes'] },
   markers: ['zk_up'],
   labels: ['state'],
   memberLabel: 'zk_host',

@@ -50,6 +50,12 @@ test('so are a system’s own measures, and the positions of peers that keep up'
   assert.deepEqual([read({ sent: 2, mode: 1 }), read({ sent: 2, mode: 2 })], ['routine', 'news']);
 });
 
+test('the same list in another order is routine', () => {
+  const peers = [...peer(true, 1), { ...peer(false, 1)[0], id: 'c' }] as NonNullable<Fields['peers']>;
+  assert.equal(after([{ voters: ['b', 'a'] }]), 'routine');
+  assert.equal(after([{ peers }, { peers: peers.toReversed() }]), 'news,routine');
+});
+
 test('any other change is news, once', () => {
   for (const change of [
     { term: 2 },

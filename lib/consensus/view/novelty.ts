@@ -41,12 +41,22 @@ const PAUSE_MS: Ms = 600;
 
 const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
+/** Of a peer, only the state counts. */
+const statesOf = (list: readonly unknown[]): string =>
+  (isPeers(list) ? list.map(({ id, up }) => [id, up]) : list)
+    .map((item) => JSON.stringify(item))
+    .sort()
+    .join();
+
+/** The order of a list doesn't count: a server that keeps it in a hash table has another one each time. */
 const isSame = (before: FieldValue | undefined, now: FieldValue | undefined): boolean => {
   if (!Array.isArray(before) || !Array.isArray(now)) return isEqual(before, now);
   if (before.length !== now.length) return false;
-  return isPeers(before) && isPeers(now)
-    ? now.every(({ id, up }, i) => before[i]?.id === id && before[i].up === up)
-    : now.every((item, i) => isEqual(item, before[i]));
+  const isInOrder =
+    isPeers(before) && isPeers(now)
+      ? now.every(({ id, up }, i) => before[i]?.id === id && before[i].up === up)
+      : now.every((item, i) => isEqual(item, before[i]));
+  return isInOrder || statesOf(before) === statesOf(now);
 };
 
 const saysTheSame = (

@@ -258,6 +258,7 @@ export const nats: System = {
   endpoints: ENDPOINTS,
   clients: CLIENTS,
   liveness: 'varz',
+  measures: ['connections'],
   fields: {
     raftz,
     meta,

@@ -10,7 +10,7 @@ const failedOnlyInside = (error: Error): boolean =>
 
 const note = ({ type, data }: TestEvent): void => {
   // Node.js reports what a test throws after its end only as a remark, and then exits with 1.
-  if (type === 'test:diagnostic' && data.message.startsWith('Error: '))
+  if (type === 'test:diagnostic' && data.message.includes('asynchronous activity after the test ended'))
     recordFailure('an error after the end of a test', data.message.replaceAll('. ', '.\n'));
   if (type !== 'test:pass' && type !== 'test:fail') return;
   const name = `${path.relative('.', data.file ?? '')}: ${data.name}`;

@@ -118,7 +118,7 @@ export const createMonitor = ({
   const parts = { witnesses, pods, output, failures, registry, health, isolation, derivedMetrics, versions };
   const nodeEvaluator = createNodeEvaluator({ ...parts, isInterim });
   const schedule = createSchedule(registry.changed);
-  const memberReports = createMemberReports(output, registry, schedule, () => replanSoon());
+  const memberReports = createMemberReports(output, registry, schedule, health, () => replanSoon());
   let maintained: ReadonlySet<NodeId> = new Set();
   const provenReads = createProvenReads(groups);
   const reachedLimits = createReachedLimits(registry);

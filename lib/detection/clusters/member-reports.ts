@@ -14,6 +14,7 @@ import type { MonitoredNode } from '../nodes/monitored-node.ts';
 import type { NodeRegistry } from '../nodes/node-registry.ts';
 import type { Output } from '../output.ts';
 import { probeKey } from '../plan-endpoints.ts';
+import type { SelfMonitoring } from '../self/self-monitoring.ts';
 import type { Pace, Schedule } from './schedule.ts';
 
 /** Reads what members report about themselves and their peers, and requests the probes that should follow. */
@@ -49,15 +50,12 @@ const hasSlowedReadFailed = ({ endpoint, calmMs }: ProbeSpec, answer: ProbeAnswe
   return result === null || isRetried(result);
 };
 
-/** Compared with the heartbeat before, since a distant member is always slow. */
-const isLate = (before: ProbeRecord | null, { rttMs }: ProbeAnswer): boolean =>
-  (rttMs ?? 0) > (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
-
 /** @param onOtherNeeds called when other endpoints of a member can be requested, or other members are to be monitored */
 export const createMemberReports = (
   output: Output,
   { nodes, groups, changed, due }: Pick<NodeRegistry, 'nodes' | 'groups' | 'changed' | 'due'>,
   schedule: Schedule<Group>,
+  { awakeDuring }: Pick<SelfMonitoring, 'awakeDuring'>,
   onOtherNeeds: () => void,
 ): MemberReports => {
   const lastRead = new Map<string, ProbeRecord>();
@@ -66,6 +64,12 @@ export const createMemberReports = (
   const hurry: MemberReports['hurry'] = (spec, at) => {
     const group = groups.get(spec?.job ?? '');
     if (group !== undefined) schedule.hurry(group, at);
+  };
+
+  /** Compared with the heartbeat before, since a distant member is always slow. A stall of ours makes all of them late. */
+  const isLate = (before: ProbeRecord | null, answer: ProbeAnswer): boolean => {
+    const limitMs = (before?.rttMs ?? Infinity) + MIN_SLOWER_MS;
+    return (answer.rttMs ?? 0) > limitMs && awakeDuring(answer) > limitMs;
   };
 
   const takeNews = (group: Group, at: Ms): void => {

@@ -61,7 +61,11 @@ const start = () => {
   run(25_000);
   const group = monitor.state.groups.get('kv') ?? assert.fail();
   const stall = (ms: Ms): void => void (now += ms);
-  return { world, run, stall, step, written, group, state: monitor.state, now: () => now };
+  const heartbeatAfter = (rttMs: Ms): void => {
+    const spec = monitor.state.probes().get('kv/n1/heartbeat') ?? assert.fail();
+    step({ kind: 'answer', key: spec.key, answer: { ...answerTo(spec), rttMs } });
+  };
+  return { world, run, stall, heartbeatAfter, step, written, group, state: monitor.state, now: () => now };
 };
 
 test('a calm cluster is evaluated once a minute, and news in the next tick', () => {
@@ -114,6 +118,17 @@ test('a round of requests that our short stalls have skipped doesn’t make a cl
   }
   run(2000, () => assert.equal(group.status()?.level, 'healthy'));
   assert.ok(state.isResting(group, now()));
+});
+
+test('a slow heartbeat ends the rest, unless our own stall has slowed it', () => {
+  const restsAfter = (stalledMs: Ms): boolean => {
+    const { run, stall, heartbeatAfter, group, state, now } = start();
+    run(600);
+    stall(stalledMs);
+    heartbeatAfter(600);
+    return state.isResting(group, now());
+  };
+  assert.deepEqual([restsAfter(0), restsAfter(600)], [false, true]);
 });
 
 test('our stalls don’t hide for long that statuses have stopped arriving', () => {

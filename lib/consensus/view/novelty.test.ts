@@ -51,7 +51,7 @@ test('so are a system’s own measures, and the positions of peers that keep up'
 });
 
 test('the same list in another order is routine', () => {
-  const peers = [...peer(true, 1), { ...peer(false, 1)[0], id: 'c' }] as NonNullable<Fields['peers']>;
+  const peers = [...peer(true, 1), ...peer(false, 1).map((each) => ({ ...each, id: 'c' }))];
   assert.equal(after([{ voters: ['b', 'a'] }]), 'routine');
   assert.equal(after([{ peers }, { peers: peers.toReversed() }]), 'news,routine');
 });

@@ -42,7 +42,7 @@ const PAUSE_MS: Ms = 600;
 const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** Of a peer, only the state counts. */
-const statesOf = (list: readonly unknown[]): string =>
+const statesOf = (list: Extract<FieldValue, readonly unknown[]>): string =>
   (isPeers(list) ? list.map(({ id, up }) => [id, up]) : list)
     .map((item) => JSON.stringify(item))
     .sort()

@@ -208,7 +208,9 @@ export const createClusterEvaluator = (options: ClusterEvaluatorOptions) => {
     const expiredMs = at.mono - (group.restsUntil() ?? Infinity);
     if (expiredMs >= 0) {
       // A report lasts for an interval and a timeout. If we are late, it expires before the next one has had its time.
-      if (expiredMs < SETTLING_MS && health.holds(at.mono) && !registry.changed.has(group)) return false;
+      // After long stalls, the cluster has already waited.
+      const isLate = health.holds(at.mono) && health.settling() === null;
+      if (expiredMs < SETTLING_MS && isLate && !registry.changed.has(group)) return false;
       schedule.unsettle(group, at.mono);
     }
     try {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { ALL_ACTIVE } from '#lib/alerting/testdata/all-active.ts';
+import { withSparks } from '#lib/detection/api/recorded-state.ts';
 import { engine as idle } from '#lib/engine/testdata/engine.ts';
 import type { Engine } from '#lib/engine/handle.ts';
 import { projectionFromJson, projectionToJson } from '#lib/events/projection.ts';
@@ -84,6 +85,7 @@ const recorded = (
   };
   const engine: Engine = { ...idle, past, history: { ...idle.history, ...history }, ...parts };
   return {
+    engine,
     shown: {
       ...snapshot(engine, AT),
       scrapeTargets: () => scrapeTargetsAt(engine, AT),
@@ -180,8 +182,9 @@ const sparkOf = async (phi: Past['phi'] = []): Promise<string> => {
     ]),
     downLimit: limits,
   };
-  const state = await recorded({ numbers, phi }).shown.state();
-  const most = state.clusters.get('kv')?.mostSuspect;
+  const { engine, shown } = recorded({ numbers, phi });
+  const [cluster] = await withSparks(engine, [...(await shown.state()).clusters.values()], AT);
+  const most = cluster?.mostSuspect;
   assert.deepEqual([most?.node, most?.phi, most?.downLimit], ['b', 3, 8], 'the closest to its limit');
   const runs: { value: number | null; steps: number }[] = [];
   for (const value of most?.spark ?? []) {

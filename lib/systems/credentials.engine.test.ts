@@ -285,12 +285,12 @@ for (const system of SYSTEMS) {
     }
   });
 
-  if (!Object.values(system.endpoints).some((endpoint) => 'path' in endpoint)) continue;
+  if (!Object.values(system.endpoints).some((endpoint) => 'path' in endpoint && endpoint.optional !== true))
+    continue;
 
   test(`a proxy in front of ${id} gets what it asks for, and the target of a redirect gets nothing`, async () => {
-    const [server] = rowOf();
     const startAs = (kind: Kind, start: () => Promise<number>): Promise<Member> =>
-      startMember(kind, server === 'zookeeper' ? SERVERS.zookeeper : start, start);
+      startMember(kind, start, start);
     for (const kind of ['password', 'token'] as const)
       assert.deepEqual(await requestAll(system, await startAs(kind, startProxy)), [], kind);
     const elsewhere = await record(await startProxy());
@@ -301,11 +301,11 @@ for (const system of SYSTEMS) {
   });
 }
 
-test('a proxy may also ask with 403 or its login page, but not at a port where another service may be', async () => {
+test('a proxy may ask with 401, 403 or its login page, but not at a port where another service may be', async () => {
   const [tikv = assert.fail(), zookeeper = assert.fail()] = ['tikv', 'zookeeper'].flatMap(
     (id) => systemOf(id) ?? [],
   );
-  for (const status of [403, 302]) {
+  for (const status of [401, 403, 302]) {
     const start = (): Promise<number> =>
       serveHttp((path, authorization) => {
         if (path === '/login') return [200, '', { 'content-type': 'text/html' }];

@@ -7,7 +7,7 @@ import type { Access } from '#lib/model/targets/access.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { ProbeTarget, WireTarget } from '#lib/model/targets/probe-target.ts';
-import { accessFor, onlyIfAsked } from '#lib/model/targets/withheld-credentials.ts';
+import { accessFor } from '#lib/model/targets/withheld-credentials.ts';
 import type { CredentialKind } from '#lib/model/targets/withheld-credentials.ts';
 import type { Ms } from '#lib/model/time.ts';
 
@@ -236,10 +236,10 @@ export const isDependent = (adapter: Adapter, endpoint: string): boolean => {
 const wordOf = (value: FieldValue | undefined): string | null =>
   typeof value === 'string' && /^[\w.:-]+$/.test(value) ? value : null;
 
-/** Another service may respond at an optional port, so only a plain request for a login counts there. */
+/** Another service may respond at an optional port, and must not get the credentials by asking for them. */
 const accessAt = ({ expects, optional, port }: RequestKind & HttpRequest, access: Access): Access => {
   if (expects !== undefined) return accessFor(expects, access);
-  return optional === true && port !== undefined ? onlyIfAsked(access, [401]) : access;
+  return optional === true && port !== undefined ? { ...access, authorization: null } : access;
 };
 
 /**

@@ -7,8 +7,8 @@ export type CredentialKind = 'password' | 'token';
 const ASKING: readonly number[] = [401, 403, 302, 303];
 
 /** Withholds the credentials until a server asks for them. One that doesn't expect them may write them to its log. */
-export const onlyIfAsked = (access: Access, askedBy: readonly number[] = ASKING): Access =>
-  access.authorization === null ? access : { ...access, askedBy };
+export const onlyIfAsked = (access: Access): Access =>
+  access.authorization === null ? access : { ...access, askedBy: ASKING };
 
 /** @param expected the credentials that the server gets without asking */
 export const accessFor = (expected: readonly CredentialKind[] | undefined, access: Access): Access => {

@@ -228,3 +228,15 @@ test('without accounts everybody may do everything; with them, reading can be op
   settings.isRequired = false;
   assert.equal(permissions(), 'read ingest write administer');
 });
+
+test('a token for one cluster limits its program also where no login is needed', async (t) => {
+  const { accounts, settings } = await open(t);
+  settings.isRequired = false;
+  settings.tokens = [null, 'orders'].map((cluster) => {
+    const hash = createHash('sha256').update(`for-${cluster}`).digest('hex');
+    return { name: `for-${cluster}`, scope: 'read', cluster, editorOf: [], hash };
+  });
+  const clusterOf = (token: string) =>
+    accounts.authenticate({ session: null, authorization: `Bearer ${token}` })?.cluster;
+  assert.deepEqual(['for-orders', 'for-null', 'unknown'].map(clusterOf), ['orders', null, null]);
+});

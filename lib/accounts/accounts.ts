@@ -117,12 +117,13 @@ export const openAccounts = (
       if (reporter !== undefined)
         return { ...anonymous(false), kind: 'token', name: reporter.name, reportsAs: reporter.kind };
       const login = settings();
-      if (!needsLogin(login, isForwarded)) return LOCAL;
+      const byToken = authorization === null ? null : tokenPrincipal(tokenIn(authorization));
+      // A program such as an assistant gets a token for one cluster so that it doesn't pass on what the others say.
+      if (!needsLogin(login, isForwarded)) return byToken?.cluster == null ? LOCAL : byToken;
       if (!login.isRequired && !hasSeenProxy) {
         hasSeenProxy = true;
         onForwarded();
       }
-      const byToken = authorization === null ? null : tokenPrincipal(tokenIn(authorization));
       const principal = byToken ?? (session === null ? null : sessionPrincipal(session));
       if (principal !== null) return principal;
       return authorization === null ? anonymous(login.isAnonymousReader) : null;

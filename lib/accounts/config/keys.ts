@@ -129,6 +129,15 @@ export interface AuthConfig {
   readonly oidc: OidcSettings | null;
 }
 
+/** Anybody can sign up at these issuers. The last one is that of personal Microsoft accounts. */
+const PUBLIC_ISSUERS = [
+  'https://accounts.google.com',
+  'https://appleid.apple.com',
+  'https://gitlab.com',
+  'https://slack.com',
+  'https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0',
+];
+
 const NO_ROLES = { claim: 'groups', viewer: [], editor: [], administrator: [], editor_of: {} };
 
 export const authConfig = (
@@ -141,6 +150,15 @@ export const authConfig = (
     access.report(
       ['auth', 'oidc', 'trust_unverified_email'],
       'trust_unverified_email needs email in roles.claim',
+    );
+  if (
+    oidc &&
+    (oidc.roles ?? oidc.default_role) === undefined &&
+    PUBLIC_ISSUERS.includes(oidc.issuer.replace(/\/$/, ''))
+  )
+    access.report(
+      ['auth', 'oidc', 'issuer'],
+      'anybody can get an account at this provider, and could then read everything. Set roles, or default_role if it lets only your own people into this application',
     );
   if (oidc?.post_logout_redirect_uri !== undefined && !oidc.end_session)
     access.report(

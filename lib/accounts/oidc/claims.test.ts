@@ -38,6 +38,15 @@ test('several claims give roles together, but an address only if it is verified'
   );
 });
 
+test('a provider at which anybody can sign up lets nobody in by default', () => {
+  for (const issuer of ['https://accounts.google.com', 'https://gitlab.com/']) {
+    assert.throws(() => settingsOf({ issuer }), /anybody can get an account.*Set roles/);
+    assert.equal(settingsOf({ issuer, ...GOOGLE }).defaultRole, null);
+    assert.equal(settingsOf({ issuer, default_role: 'viewer' }).defaultRole, 'viewer');
+  }
+  assert.equal(settingsOf({ issuer: 'https://gitlab.example' }).defaultRole, 'viewer');
+});
+
 test('an operator can trust addresses that aren’t verified', () => {
   const ada = { email: 'ada@example.com' };
   assert.throws(() => logIn(GOOGLE, ada), /set auth.oidc.trust_unverified_email/);

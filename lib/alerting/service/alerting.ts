@@ -437,6 +437,10 @@ export const createAlerting = (options: AlertingOptions): Alerting => {
       await Promise.race([firstRead, delay(FILES_MS, undefined, { ref: false })]);
       await manager.regroup();
       void Promise.all([ruleServices.followFile(), receivers.followFile()]).catch(notApplied);
+      if (!isStandby)
+        void receivers
+          .maskDeleted()
+          .catch(reportFailureOf('erasing the secrets of a deleted receiver', RARE_TASK, stopping.signal));
       watchdogs.follow(); // the configuration may have changed meanwhile
       isRestored = true;
       restored.resolve();

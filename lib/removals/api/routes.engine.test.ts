@@ -20,7 +20,18 @@ import { serve } from '#lib/engine/testdata/servers.ts';
 import { RemovalPreviewSchema } from './schema.ts';
 
 let quorate: Quorate;
-before(async () => (quorate = await startQuorate()));
+/** As release 0.5.0 has stored a receiver that was deleted. */
+const DELETED = (['created', 'deleted'] as const).map((change, i) => ({
+  id: 'ch-deleted',
+  version: i + 1,
+  change,
+  draft: { kind: 'webhook', name: 'gone', url: 'http://127.0.0.1:1/LEFT-BEHIND', sendResolved: true },
+  at: 1000 + i,
+  actor: null,
+}));
+before(
+  async () => (quorate = await startQuorate({ history: { events: [], change: { receivers: DELETED } } })),
+);
 after(() => quorate.stop());
 
 const Thing = z.looseObject({ id: z.string() });
@@ -46,6 +57,11 @@ const filesWith = (text: string): string[] =>
 
 const SHIFTS = { starts: '2026-01-05T09:00', every: 'week', timeZone: 'UTC' };
 const RULE = { group: 'own', kind: 'alert', name: 'Slow', expr: 'vector(1)' };
+
+test('the secrets of a receiver that an earlier release has deleted are erased at the start', async () => {
+  await eventually('they are gone', () => filesWith('LEFT-BEHIND').length === 0);
+  assert.notDeepEqual(filesWith('ch-deleted'), []);
+});
 
 test('a receiver names what depends on it, takes its secrets off the disk, and comes back whole', async (t) => {
   const paths: string[] = [];

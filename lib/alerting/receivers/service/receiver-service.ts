@@ -40,6 +40,8 @@ export interface ReceiverService {
   routing(): Pick<Routing, 'routes' | 'receivers'>;
   /** Records changes of the receivers in the configuration file. */
   followFile(): Promise<void>;
+  /** Releases up to 0.5.0 kept the secrets of a deleted receiver in its stored versions. This erases them. */
+  maskDeleted(): Promise<void>;
 }
 
 export interface ReceiverServiceOptions {
@@ -69,6 +71,11 @@ const editEvent = (
   detail: { id, name, change },
 });
 
+const masked = (version: Version<Destination>): Version<Destination> => ({
+  ...version,
+  draft: shownReceiver(version.draft),
+});
+
 /** Receivers from the UI. Every alert goes through the routing tree of each of them. */
 const MAX_RECEIVERS = 100;
 
@@ -95,6 +102,8 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
       ? refusal('read-only', 'this receiver is defined in the configuration file; change it there and reload')
       : refusal('not-found', `no receiver has the id "${id}"`);
   };
+  const storedVersions = async (id: string): Promise<Version<Destination>[]> =>
+    (await options.history().versions('receivers', id)) as Version<Destination>[]; // written by this service
   const checkRoom = (): void => {
     if (versions.all().length >= MAX_RECEIVERS)
       throw refusal(
@@ -182,8 +191,7 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
       },
       remove: async (id, asked) => {
         findOwn(id);
-        // Written by this service.
-        const stored = (await options.history().versions('receivers', id)) as Version<Destination>[];
+        const stored = await storedVersions(id);
         await log.edit((at, event) => {
           const newest = findOwn(id);
           const draft = withoutRoute(newest.draft);
@@ -191,10 +199,7 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
           trash.put(id, { at, draft, routes: placedRoutes(routes(), ({ receiver }) => receiver === id) });
           const change = {
             receivers: [next],
-            maskedReceivers: [...stored, newest].map((each) => ({
-              ...each,
-              draft: shownReceiver(each.draft),
-            })),
+            maskedReceivers: [...stored, newest].map(masked),
             routeLists: routeListWith(routes(), asked.actor, at),
             events: [event(editEvent('deleted', draft.name, id), asked.actor)],
           };
@@ -245,5 +250,16 @@ export const createReceiverService = (options: ReceiverServiceOptions): Receiver
     },
     routing: currentRouting,
     followFile: () => storeFileReceivers(config().notify, fileVersions, log),
+    maskDeleted: async () => {
+      const latest = await options.history().latest('receivers');
+      const deleted = latest.filter(({ id, change }) => change === 'deleted' && !id.startsWith('file:'));
+      const stored = await Array.fromAsync(deleted, ({ id }) => storedVersions(id));
+      const maskedReceivers = stored
+        .flat()
+        .filter((each) => !isDeepStrictEqual(each, masked(each)))
+        .map(masked);
+      if (maskedReceivers.length > 0)
+        await log.edit(() => ({ change: { maskedReceivers }, result: undefined }));
+    },
   };
 };

@@ -125,6 +125,10 @@ export const isDue = (
 const isForPeople = ({ integration }: Group): boolean =>
   receiverTypeOf(integration?.kind ?? 'webhook').isForPrograms !== true;
 
+/** Whether an acknowledgement ends the repeats of an alert that was sent. */
+export const heedsAcknowledgements = ({ integration }: Group): boolean =>
+  receiverTypeOf(integration?.kind ?? 'webhook').needsRepeats !== true;
+
 /** Whether the last message has told a person of an alert that it didn't have. A program may act on each alert. */
 export const needsNoMessage = (group: Group, alert: RoutedAlert): boolean =>
   isImplied(group, alert) && isForPeople(group);
@@ -155,9 +159,9 @@ export const owed = (
   if (sendResolved && resolved.some(({ id }) => !wasResolved.has(id) || wasFiring.has(id))) return message;
   const { receiver, repeatIntervalMs } = group.route;
   const isDueAgain = at - rangAt(lastDelivery) >= repeatIntervalMs && isOnCall(receiver, at) !== false;
-  return isDueAgain && own.some(({ id }) => wasFiring.has(id) && acknowledgedUntil(id) <= at)
-    ? message
-    : null;
+  const isRepeated = ({ id }: RoutedAlert): boolean =>
+    wasFiring.has(id) && (acknowledgedUntil(id) <= at || !heedsAcknowledgements(group));
+  return isDueAgain && own.some(isRepeated) ? message : null;
 };
 
 /** Whether a message only adds less severe alerts or resolutions to one that was accepted. A repeat is meant to ring. */

@@ -3,7 +3,7 @@ import { labelOf } from '#lib/model/series/labels.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
 import type { Ms } from '#lib/model/time.ts';
 
-import { needsNoMessage } from './alert-group.ts';
+import { heedsAcknowledgements, needsNoMessage } from './alert-group.ts';
 import type { AlertChecks, Group } from './alert-group.ts';
 import { escalatesAt, isConditional, isWithheld } from './escalation.ts';
 import { matchesAll } from './matcher.ts';
@@ -52,7 +52,10 @@ const reasonOf = (group: Group, alert: RoutedAlert, checks: AlertChecks, at: Ms)
   if (isMutedAt(route, at)) return 'interval';
   if (checks.isOnCall(route.receiver, at) === false) return 'off-duty';
   const isSent = isToldIn(group, alert);
-  if (checks.acknowledgedUntil(alert.id) > at && (isSent || isConditional(route, checks, at)))
+  if (
+    checks.acknowledgedUntil(alert.id) > at &&
+    (isSent ? heedsAcknowledgements(group) : isConditional(route, checks, at))
+  )
     return 'acknowledged';
   if (isSent) return 'repeats';
   return isWithheld(route, alert, checks, at) ? 'escalates' : 'waits';

@@ -456,6 +456,19 @@ notifies(
 );
 
 notifies(
+  'an Alertmanager gets an acknowledged alert again, since it would take it for resolved',
+  OPS.replace('webhook_configs', 'alertmanager_configs'),
+  `
+    0s   DiskFull node=a
+      30s ops [DiskFull]: a
+    1m   acknowledge
+      4h30s ops [DiskFull]: a
+      8h30s ops [DiskFull]: a
+    9h   end
+`,
+);
+
+notifies(
   'messages repeat again as soon as an acknowledgement ends without the alert having resolved',
   OPS,
   `

@@ -14,6 +14,7 @@ export const alertmanager = defineReceiverType({
   kind: 'alertmanager',
   name: 'Alertmanager',
   isForPrograms: true,
+  needsRepeats: true,
   settings: z.object({ url: httpUrl }),
   fields: [
     {

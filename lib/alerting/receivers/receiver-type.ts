@@ -170,6 +170,8 @@ export interface ReceiverType<Kind extends string = string, Key extends string =
   readonly isPager?: true;
   /** It passes each alert on to a program, and has no text for people. */
   readonly isForPrograms?: true;
+  /** It takes an alert for resolved unless that is sent again, so acknowledged ones are repeated too. */
+  readonly needsRepeats?: true;
   /** What the service documents for one address. Without them, only its status 429 slows messages down. */
   readonly rateLimits?: readonly RateLimit[];
   /**

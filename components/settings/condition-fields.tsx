@@ -37,10 +37,12 @@ const ConditionRow = ({
     name: name ?? '',
     test: condition.test,
     value: String(condition.value ?? ''),
+    optional: condition.optional === true,
   };
   const change = (part: Partial<typeof now>): void => {
     const next = { ...now, ...part };
-    const value = isAmong(PRESENCE_TESTS, next.test) ? {} : { value: next.value };
+    const optional = next.optional && !next.subject.startsWith('body') && { optional: true };
+    const value = isAmong(PRESENCE_TESTS, next.test) ? {} : { value: next.value, ...optional };
     onChange({ ...SUBJECTS[next.subject](next.name), test: next.test, ...value });
   };
   const input = { className: 'field min-w-0 font-mono', spellCheck: false };
@@ -91,6 +93,16 @@ const ConditionRow = ({
             value={now.value}
             onChange={({ target }) => change({ value: target.value })}
           />
+        )}
+        {name !== undefined && !isAmong(PRESENCE_TESTS, now.test) && (
+          <label className="col-span-2 flex items-center gap-2">
+            <input
+              type="checkbox"
+              checked={now.optional}
+              onChange={({ target }) => change({ optional: target.checked })}
+            />
+            {t('check.condition.optional')}
+          </label>
         )}
       </div>
       <Button className="ghost" aria-label={t('check.condition.remove')} onClick={() => onChange(null)}>

@@ -22,6 +22,7 @@ export const condition = z
     length: flag
       .optional()
       .describe('Test its length instead: the items of a list, or else the bytes of its text.'),
+    optional: flag.optional().describe('The condition also holds if the field or header is missing.'),
     test: z.enum(TESTS).describe('What must hold.'),
     value: z
       .union([z.string().max(1000), z.number(), z.boolean()])

@@ -99,7 +99,7 @@ const compileTest = ({ test, value, json }: Condition): ((text: string) => strin
 };
 
 const compileCondition = (condition: Condition): ((content: Content) => string | null) => {
-  const { json, header, length, test } = condition;
+  const { json, header, length, optional, test } = condition;
   const [name, absence] =
     json === undefined
       ? header === undefined
@@ -108,8 +108,9 @@ const compileCondition = (condition: Condition): ((content: Content) => string |
       : [`its field ${json}`, `its body has no field ${json}`];
   const failureOf = compileTest(condition);
   return (content) => {
-    if (json !== undefined && content.json() === undefined) return 'its body isn’t JSON';
     const subject = subjectIn(content, condition);
+    if (optional === true && subject == null) return null;
+    if (json !== undefined && content.json() === undefined) return 'its body isn’t JSON';
     const isPresent = subject != null && ((json ?? header) !== undefined || content.text.trim() !== '');
     if (test === 'exists') return isPresent ? null : absence;
     if (test === 'not_exists') return isPresent ? `${name} is there` : null;

@@ -97,12 +97,14 @@ const bodyConditionOf = ({ wrapper, path, operator, value }: Comparison): Condit
     const limit = plainNumber(value);
     return limit === null ? null : { ...subject, test: TESTS[operator], value: limit };
   }
+  // For Gatus, a missing field differs from every value.
+  const compared = { ...subject, ...(operator === '!=' && json !== '' && { optional: true }) };
   const contained = /^pat\(\*([^*?[\\]+)\*\)$/.exec(value)?.[1];
   if (contained !== undefined)
-    return { ...subject, test: operator === '==' ? 'contains' : 'not_contains', value: contained };
+    return { ...compared, test: operator === '==' ? 'contains' : 'not_contains', value: contained };
   const pattern = patternOf(value);
-  if (pattern === null) return { ...subject, test: TESTS[operator], value };
-  return { ...subject, test: operator === '==' ? 'matches' : 'not_matches', value: pattern };
+  if (pattern === null) return { ...compared, test: TESTS[operator], value };
+  return { ...compared, test: operator === '==' ? 'matches' : 'not_matches', value: pattern };
 };
 
 const bodySettingsOf = (check: Draft, comparison: Comparison): Partial<Draft> | null => {

@@ -59,6 +59,8 @@ test('each kind of condition passes a good response, and names what is wrong wit
     ['len([BODY]) > 1', '[1,2]', '[100]', 'the length of its body isn’t above 1'],
     ['[BODY].status == UP', '{"status":"UP"}', '<html>', 'its body isn’t JSON'],
     ['[BODY].status != DOWN', '{"status":"UP"}', '{"status":"DOWN"}', 'its field status is "DOWN"'],
+    ['[BODY].error != true', '{}', '{"error":true}', 'its field error is "true"'],
+    ['[BODY].error != pat(*full*)', 'fine', '{"error":"disk full"}', 'its field error contains "full"'],
     ['[BODY][0].ok == true', '[{"ok":true}]', '[]', 'its body has no field 0.ok'],
     ['[BODY].a == any(UP, 1.5)', '{"a":1.5}', '{"a":125}', 'its field a doesn’t match'],
     ['[BODY].queue["size"] <= 10', '{"queue":{"size":10}}', '{"queue":{"size":11}}', 'isn’t at most 10'],

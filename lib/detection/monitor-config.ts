@@ -29,7 +29,7 @@ export interface MonitorConfig {
   readonly defaultCanaries?: DefaultCanaries;
 }
 
-/** Canaries that nobody asked for. They are probed only while a node on another machine is. */
+/** Canaries that nobody asked for. They are probed only while a node on another machine is probed or pushes. */
 export interface DefaultCanaries {
   readonly addresses: readonly HostPort[];
   /** The name and the IP addresses of this machine. */

@@ -87,6 +87,8 @@ export interface Circumstances {
   readonly discovered: ReadonlyMap<string, readonly TargetGroup[]>;
   /** Nodes that sent heartbeats without being configured, by job. */
   readonly pushed: ReadonlyMap<string, ReadonlyMap<NodeId, NodePlan>>;
+  /** Whether heartbeats are pushed from another machine. Absent: false. */
+  readonly hasRemoteSender?: boolean;
   /** Keys of probes whose endpoint doesn't exist. */
   readonly without: ReadonlySet<string>;
   /** Keys of TCP checks whose server holds each connection against us. Absent: none. */
@@ -293,9 +295,13 @@ const canaryProbe = (address: HostPort): ProbeSpec => ({
   ...CANARY,
 });
 
-const canariesOf = ({ self, defaultCanaries }: MonitorConfig, nodes: Plan['nodes']): readonly HostPort[] => {
+const canariesOf = (
+  { self, defaultCanaries }: MonitorConfig,
+  nodes: Plan['nodes'],
+  { hasRemoteSender }: Circumstances,
+): readonly HostPort[] => {
   if (self.canary !== null || defaultCanaries === undefined) return self.canary ?? [];
-  // Nothing tells where a node that pushes runs.
+  if (hasRemoteSender === true) return defaultCanaries.addresses;
   const isRemote = ({ address, liveness, via }: NodePlan): boolean => {
     if (via !== undefined || address === null || liveness === null || isLocal(address)) return false;
     const host = URL.parse(`http://${address}`)?.hostname.replaceAll(/[[\]]/g, '') ?? '';
@@ -347,5 +353,10 @@ export const planOf = (config: MonitorConfig, circumstances: Circumstances): Pla
   const { own = [], relayed = [] } = Object.groupBy(probes, ({ job }) =>
     elsewhere.has(job) ? 'relayed' : 'own',
   );
-  return { nodes, clusters, probes: [...canariesOf(config, nodes).map(canaryProbe), ...own], relayed };
+  return {
+    nodes,
+    clusters,
+    probes: [...canariesOf(config, nodes, circumstances).map(canaryProbe), ...own],
+    relayed,
+  };
 };

@@ -93,6 +93,7 @@ export const createPlanning = (
       const plan = planOf(retirements.removedFrom(config), {
         discovered,
         pushed: pushes.nodes(),
+        hasRemoteSender: pushes.hasRemoteSender(),
         without,
         counted,
         ownerOf,

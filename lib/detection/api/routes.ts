@@ -1,6 +1,8 @@
+import { clientAddress, isLoopbackAddress } from '#lib/http/client-address.ts';
 import { Problem } from '#lib/http/problem.ts';
 import { text } from '#lib/http/query.ts';
 import { route } from '#lib/http/route.ts';
+import { currentPeer } from '#lib/http/server.ts';
 
 import {
   HeartbeatBatchAnswerSchema,
@@ -13,13 +15,17 @@ import { live } from './services.ts';
 
 const JOB = { job: text('the push job, where the token does not say which one') };
 
-const arrived = (node: string, heartbeat: PushedHeartbeat) => ({
+const isRemote = ({ headers }: Request): boolean =>
+  !isLoopbackAddress(clientAddress(currentPeer(), headers.get('x-forwarded-for'), []));
+
+const arrived = (node: string, heartbeat: PushedHeartbeat, isFromElsewhere: boolean) => ({
   node,
   incarnation: heartbeat.incarnation ?? null,
   seq: heartbeat.seq ?? null,
   intervalMs: heartbeat.intervalMs ?? null,
   labels: heartbeat.labels ?? {},
   arrivedAt: Date.now(),
+  isRemote: isFromElsewhere,
 });
 
 export const heartbeatRoutes = [
@@ -30,8 +36,9 @@ export const heartbeatRoutes = [
     body: HeartbeatBatchSchema,
     isForeignBody: true, // a refused heartbeat would make its node look down
     answer: HeartbeatBatchAnswerSchema,
-    handle: async ({ body, jobs }) => {
-      const heartbeats = body.map((heartbeat) => arrived(heartbeat.node, heartbeat));
+    handle: async ({ request, body, jobs }) => {
+      const isFromElsewhere = isRemote(request);
+      const heartbeats = body.map((heartbeat) => arrived(heartbeat.node, heartbeat, isFromElsewhere));
       const { accepted, rejected } = await live().detection.push(heartbeats, jobs);
       return { accepted, rejected: [...rejected] };
     },
@@ -42,10 +49,10 @@ export const heartbeatRoutes = [
     query: JOB,
     body: HeartbeatSchema,
     isForeignBody: true,
-    handle: async ({ params: { node }, body, jobs }) => {
+    handle: async ({ request, params: { node }, body, jobs }) => {
       if (node.length > MAX_NODE_NAME)
         throw new Problem('bad-request', `the name of a node is ${MAX_NODE_NAME} characters at most`, 'node');
-      const { rejected } = await live().detection.push([arrived(node, body)], jobs);
+      const { rejected } = await live().detection.push([arrived(node, body, isRemote(request))], jobs);
       const [first] = rejected;
       if (first !== undefined) throw new Problem('conflict', first.message, first.code);
     },

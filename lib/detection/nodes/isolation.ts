@@ -109,7 +109,7 @@ export const createIsolation = (
   const isNetworkLost = (hosts: number, since: Ms): boolean | null => {
     const result = hasRemote ? canaries.result(since, heardAt() - TRUSTED_MS) : 'no-canary';
     if (result === 'pending') return null;
-    // Nodes that push get no default canaries, and one broken deployment can silence them all.
+    // One broken deployment can silence all nodes that push, so only a canary can excuse them.
     const areAllPushing = hasRemote && !isProbing;
     return result === 'silent' || (result === 'no-canary' && hosts >= MIN_HOSTS && !areAllPushing);
   };

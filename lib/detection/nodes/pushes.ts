@@ -18,6 +18,8 @@ export interface ArrivedHeartbeat {
   readonly intervalMs: Ms | null;
   readonly labels: Readonly<Record<string, string>>;
   readonly arrivedAt: Ms;
+  /** Whether it came over a network. Absent: false. */
+  readonly isRemote?: boolean;
 }
 
 /** A rejected heartbeat: its index in the request, and the reason. */
@@ -55,7 +57,7 @@ export interface Pushes {
   ): {
     readonly counted: readonly Counted[];
     readonly rejected: readonly Rejected[];
-    /** Whether there are new nodes to plan. Reported once per request, since one plan covers them all. */
+    /** Whether there are new nodes or canaries to plan. Reported once per request, since one plan covers them all. */
     readonly isPlanStale: boolean;
   };
   /**
@@ -74,6 +76,8 @@ export interface Pushes {
   keep(jobs: ReadonlySet<string>): void;
   /** Nodes that sent heartbeats without being configured, by job. */
   nodes(): ReadonlyMap<string, ReadonlyMap<NodeId, NodePlan>>;
+  /** Whether a heartbeat from another machine has counted since the start. */
+  hasRemoteSender(): boolean;
   /** Takes the unconfigured nodes that an earlier start saved: one that is down must not disappear with a restart. */
   restore(saved: Readonly<Record<string, string>>, at: Ms): void;
   save(): Readonly<Record<string, string>>;
@@ -137,6 +141,7 @@ export const createPushes = (): Pushes => {
   let waiting = new Map<NodeId, { readonly job: string; readonly heartbeat: ArrivedHeartbeat }>();
   let isPlanStale = false;
   let hasNewClaims = false;
+  let hasRemoteSender = false;
 
   const unplanned = (id: NodeId): NodePlan | undefined =>
     byJob
@@ -218,6 +223,7 @@ export const createPushes = (): Pushes => {
     }
     heard.set(id, { at, sequence: next?.sequence ?? before.sequence });
     followClaims(plan, heartbeat);
+    if (heartbeat.isRemote === true && !hasRemoteSender) [hasRemoteSender, isPlanStale] = [true, true];
     if (planned(id) === undefined) waiting.set(id, { job: plan.pool, heartbeat });
     return null;
   };
@@ -257,6 +263,7 @@ export const createPushes = (): Pushes => {
     forget: (node) => byJob.forEach((nodes) => nodes.delete(node)),
     keep: (jobs) => byJob.forEach((nodes, job) => jobs.has(job) || nodes.clear()),
     nodes: () => byJob,
+    hasRemoteSender: () => hasRemoteSender,
     restore: (saved, at) => {
       for (const [key, text] of Object.entries(saved)) {
         if (!key.startsWith(SAVED)) continue;

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { toHostPort } from '#lib/model/targets/host-port.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { begin, CANARY, CONFIG } from '../testdata/scripted-monitor.ts';
@@ -110,6 +111,31 @@ test('a heartbeat that is pushed from somewhere does not hide the loss of the ne
     lines.filter((line) => /node\.down|quorum\.lost/.test(line)),
     [],
   );
+});
+
+test('when all nodes push from other machines, the gateway tells their outage from the loss of our network', () => {
+  const play = (isRemote: boolean, gateway: Said) => {
+    let wasAsked = false;
+    const { run, push } = begin(
+      (_gateway, at) => {
+        wasAsked = true;
+        return at < 20_000 ? 'refused' : gateway;
+      },
+      {
+        config: 'heartbeats: [{ name: edge, push: { interval: 1s } }]',
+        defaults: { defaultCanaries: { addresses: [toHostPort('10.0.0.9:53')], ownHosts: [] } },
+      },
+    );
+    for (let second = 0; second < 20; second += 1) {
+      for (const node of ['a', 'b']) push(node, {}, isRemote);
+      run(1000);
+    }
+    const kinds = run(60_000).flatMap((line) => /monitor\.isolated|node\.down/.exec(line) ?? []);
+    return { wasAsked, kinds };
+  };
+  assert.deepEqual(play(true, 'nothing'), { wasAsked: true, kinds: ['monitor.isolated'] });
+  assert.deepEqual(play(true, 'refused'), { wasAsked: true, kinds: ['node.down', 'node.down'] });
+  assert.deepEqual(play(false, 'nothing'), { wasAsked: false, kinds: ['node.down', 'node.down'] });
 });
 
 test('a connection that a server closes does not hide that our packets are lost, nor cause that claim', () => {

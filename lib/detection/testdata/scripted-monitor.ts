@@ -7,6 +7,7 @@ import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Instant, Ms } from '#lib/model/time.ts';
 
 import type { Effects, Input, Past } from '../machine.ts';
+import type { MonitorConfig } from '../monitor-config.ts';
 import { createMonitor } from '../monitor.ts';
 import { TICK_MS } from '../self/self-monitoring.ts';
 import { changesSince } from '../snapshots.ts';
@@ -37,7 +38,8 @@ export const begin = (
     from = 0,
     config = CONFIG,
     isInterim = false,
-  }: { past?: Past | null; from?: Ms; config?: string; isInterim?: boolean } = {},
+    defaults = {},
+  }: { past?: Past | null; from?: Ms; config?: string; isInterim?: boolean; defaults?: Pick<MonitorConfig, 'defaultCanaries'> } = {},
 ) => {
   const loaded = loadConfig(config, 'q.yml');
   assert.ok(loaded.ok);
@@ -87,7 +89,7 @@ export const begin = (
     }
   };
   step({ kind: 'restored', past });
-  step({ kind: 'configured', config: loaded.config, discovered: new Map() });
+  step({ kind: 'configured', config: { ...loaded.config, ...defaults }, discovered: new Map() });
   return {
     state: monitor.state,
     written,
@@ -103,12 +105,12 @@ export const begin = (
         if (spec.node === node) step({ kind: 'reset', key: spec.key });
     },
     /** A client pushes a heartbeat to the job `edge`. */
-    push: (node: string, labels: Readonly<Record<string, string>>): void =>
+    push: (node: string, labels: Readonly<Record<string, string>>, isRemote = false): void =>
       step({
         kind: 'heartbeats',
         jobs: ['edge'],
         heartbeats: [
-          { node, labels, incarnation: null, seq: null, intervalMs: null, arrivedAt: EPOCH + now },
+          { node, labels, incarnation: null, seq: null, intervalMs: null, arrivedAt: EPOCH + now, isRemote },
         ],
       }),
     configure: (text: string): void => {

@@ -132,11 +132,17 @@ export const createGroup = (
     return view.read(reading);
   };
   const held = createHeldStatuses();
+  const receiver = plan.members.find(({ outsideSource }) => outsideSource !== undefined);
+  /** In a standby that its operator declares, the rules also learn how the member gets the log of the other cluster. */
+  const knownOf = (node: NodeId): Reading['fields'] =>
+    receiver === undefined
+      ? view.known(node)
+      : { ...view.known(node), outsideSource: (node === receiver.node && receiver.outsideSource) || 'none' };
   const catchUp = (): void => {
     for (const [spec, answer] of held.take())
       take(
         spec,
-        readingOf(adapter, statement ?? '', spec, answer, { reported: () => view.known(spec.node), bodies }),
+        readingOf(adapter, statement ?? '', spec, answer, { reported: () => knownOf(spec.node), bodies }),
       );
   };
   const findObstacle = (node: NodeId): MemberObstacle | null =>
@@ -189,7 +195,7 @@ export const createGroup = (
       const reported = (): Reading['fields'] => {
         standsAlone = false;
         catchUp();
-        return view.known(spec.node);
+        return knownOf(spec.node);
       };
       const reading = readingOf(adapter, spec.reads, spec, answer, { reported, bodies });
       logins.take(spec, answer, reading);

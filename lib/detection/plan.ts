@@ -2,7 +2,7 @@ import type { Adapter } from '#lib/consensus/readings/adapter.ts';
 import { isLocal } from '#lib/consensus/readings/addresses.ts';
 import { calmIntervalOf } from '#lib/consensus/readings/endpoints.ts';
 import type { ClusterPlan } from '#lib/consensus/view/cluster-plan.ts';
-import type { PodLookup } from '#lib/model/clusters/pod.ts';
+import type { OutsideSource, PodLookup } from '#lib/model/clusters/pod.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { HostPort } from '#lib/model/targets/host-port.ts';
 import type { Labels } from '#lib/model/series/labels.ts';
@@ -131,6 +131,7 @@ interface PlannedMember extends Omit<MemberConfig, 'address'> {
   readonly at: HostPort | null;
   readonly names: readonly string[];
   readonly replicasNeeded?: number | undefined;
+  readonly outsideSource?: OutsideSource | undefined;
 }
 
 /**
@@ -197,6 +198,7 @@ const placed = (cluster: ClusterConfig, member: PlannedMember, { podAt }: Circum
         host: member.host ?? pod.host,
         zone: member.zone ?? pod.zone,
         replicasNeeded: pod.replicasNeeded,
+        outsideSource: pod.outsideSource,
       };
 };
 
@@ -275,6 +277,7 @@ const planCluster = (
         names: member.names,
         ...(member.aliases === undefined ? {} : { aliases: member.aliases }),
         ...(member.replicasNeeded !== undefined && { replicasNeeded: member.replicasNeeded }),
+        ...(member.outsideSource !== undefined && { outsideSource: member.outsideSource }),
         readError: adapter === null ? (found?.errors[member.address] ?? null) : null,
       })),
     },

@@ -112,3 +112,64 @@ test('a Cluster that requires a synchronous replica takes no writes without one'
   ];
   assert.deepEqual(outages[0], [true, 'replicas']);
 });
+
+const ARCHIVE = { barmanObjectStore: {} };
+for (const [name, replica, source, expected] of [
+  [
+    'a replica cluster that reads only an archive is a standby',
+    { enabled: true },
+    ARCHIVE,
+    ['healthy', 'standby'],
+  ],
+  [
+    'a cluster that names another as its primary is a standby',
+    { primary: 'eu' },
+    ARCHIVE,
+    ['healthy', 'standby'],
+  ],
+  [
+    'a replica cluster that has lost its stream warns',
+    { enabled: true },
+    { connectionParameters: { host: 'eu' } },
+    ['degraded', 'standby-stopped'],
+  ],
+  [
+    'a cluster that should be the primary one, and has no primary, is lost',
+    { primary: 'orders' },
+    ARCHIVE,
+    ['lost', undefined],
+  ],
+] as const)
+  test(name, (t) => {
+    const created = recording.steps.filter(({ tMs }) => tMs < 60_000);
+    const cluster = created
+      .flatMap(({ put }): object[] => put.filter(({ kind }) => kind === 'Cluster'))
+      .at(-1);
+    const streaming = created.findLast(({ responses }) => '10.98.3.10' in responses)?.responses['10.98.3.10'];
+    const responseOf = (pod: string, isWalReceiverActive: boolean) => {
+      const status = {
+        ...JSON.parse(streaming?.body ?? ''),
+        pod: { metadata: { name: pod } },
+        isWalReceiverActive,
+      };
+      return { status: 200, body: JSON.stringify(status) };
+    };
+    // The other two stream from the first, as long as it is the designated primary of a replica cluster.
+    const isReplica = expected[0] !== 'lost';
+    const spec = {
+      instances: 3,
+      replica: { source: 'eu', ...replica },
+      externalClusters: [{ name: 'eu', ...source }],
+    };
+    const responses = {
+      '10.98.1.15': responseOf('orders-1', false),
+      '10.98.3.10': responseOf('orders-2', isReplica),
+      '10.98.2.18': responseOf('orders-3', isReplica),
+    };
+    const later = [{ tMs: 60_000, put: [{ ...cluster, spec }], removed: [], responses }] as Step[];
+    const seen = play(t, [...created, ...later], 100_000).map(({ watch }) =>
+      watch.state.projection().clusters.get('shop.orders'),
+    );
+    const { level, findings = [] } = seen.toArray().at(-1) ?? {};
+    assert.deepEqual([level, findings.find(({ kind }) => kind.startsWith('standby'))?.kind], expected);
+  });

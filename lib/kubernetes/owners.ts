@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+import type { OutsideSource } from '#lib/model/clusters/pod.ts';
+
 import { metadataShape, ownAnnotations } from './metadata.ts';
 import type { Pod } from './pod.ts';
 
@@ -17,6 +19,8 @@ interface Wish {
   readonly switchesFrom?: string | undefined;
   /** How many of its pods must confirm a write, whether or not they run. Absent: it doesn't say. */
   readonly replicasNeeded?: number | undefined;
+  /** In a standby of another cluster: the pod that receives from there, and how. */
+  readonly receiver?: { readonly pod: string; readonly source: OutsideSource } | undefined;
 }
 
 export interface Owner extends Wish {
@@ -63,6 +67,28 @@ const replicasNeeded = z
   .optional()
   .catch(undefined);
 
+/** The keys of CloudNativePG's `spec` that make it a replica cluster. */
+const replicaSpec = z.object({
+  replica: z
+    .object({ source: z.string(), enabled: z.boolean(), self: z.string(), primary: z.string() })
+    .partial()
+    .optional(),
+  externalClusters: z
+    .array(z.object({ name: z.string(), connectionParameters: z.record(z.string(), z.string()).default({}) }))
+    .default([]),
+});
+
+/** Undefined: it is no replica cluster. */
+const outsideSourceOf = (
+  name: string,
+  { replica, externalClusters }: z.infer<typeof replicaSpec>,
+): OutsideSource | undefined => {
+  if (replica === undefined || !(replica.enabled ?? (replica.self || name) !== replica.primary))
+    return undefined;
+  const { connectionParameters = {} } = externalClusters.find((each) => each.name === replica.source) ?? {};
+  return Object.keys(connectionParameters).length > 0 ? 'stream' : 'archive';
+};
+
 /** The owners that are read. Those of operators that create StatefulSets aren't needed. */
 export const OWNER_KINDS: readonly OwnerKind[] = [
   {
@@ -106,7 +132,7 @@ export const OWNER_KINDS: readonly OwnerKind[] = [
     wish: z
       .object({
         metadata: metadataShape,
-        spec: z.object({ instances: replicas, postgresql: replicasNeeded }),
+        spec: replicaSpec.extend({ instances: replicas, postgresql: replicasNeeded }),
         status: z
           .object({
             phase: z.string().default(''),
@@ -118,10 +144,13 @@ export const OWNER_KINDS: readonly OwnerKind[] = [
       .transform(({ metadata, spec, status: { phase, currentPrimary, targetPrimary } }) => {
         // A failover has no target at first.
         const isMoving = targetPrimary !== currentPrimary && targetPrimary !== 'pending';
+        const source = outsideSourceOf(metadata.name, spec);
         return {
           size: metadata.annotations['cnpg.io/hibernation'] === 'on' ? 0 : spec.instances,
           wants: null,
           replicasNeeded: spec.postgresql,
+          receiver:
+            source === undefined || targetPrimary === undefined ? undefined : { pod: targetPrimary, source },
           isRolling: phase.startsWith('Upgrading'),
           switchesFrom:
             SWITCHING.test(phase) && (isMoving || phase.startsWith('Primary')) ? currentPrimary : undefined,

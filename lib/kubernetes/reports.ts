@@ -136,7 +136,7 @@ export const reportsOf = (
     const general = options.isStale ? null : causeFor(0);
     const byPort =
       options.isStale || troubles.length === 0 ? [] : declared.map((port) => [port, causeFor(port)] as const);
-    const replicasNeeded = ownerOf(pod)?.replicasNeeded;
+    const { replicasNeeded, receiver } = ownerOf(pod) ?? {};
     const isDoubtful = options.isStale || snapshot.quietHosts.has(pod.host ?? '');
     const ready = readinessOf(tracked, hosts.get(pod.host ?? ''), isDoubtful);
     return {
@@ -159,6 +159,7 @@ export const reportsOf = (
       images: Object.fromEntries(pod.containers.map(({ name, image }) => [name, image])),
       ...(pod.claims.length > 0 && { claims: pod.claims }),
       ...(replicasNeeded !== undefined && { replicasNeeded }),
+      ...(receiver?.pod === pod.name && { outsideSource: receiver.source }),
     };
   });
 };

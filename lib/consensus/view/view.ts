@@ -1,6 +1,7 @@
 import type { BrokenLink, ClusterState, ClusterStatus, MemberStatus } from '#lib/events/projection.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import type { LogUnit, NodeId, Protocol, QuorumRule } from '#lib/model/clusters/node.ts';
+import type { OutsideSource } from '#lib/model/clusters/pod.ts';
 import { isPeers } from '#lib/model/clusters/reading.ts';
 import type { MemberSeen, Reading } from '#lib/model/clusters/reading.ts';
 import type { GroupUnit } from '#lib/model/clusters/replication-group.ts';
@@ -64,6 +65,8 @@ export interface ViewMember {
   readonly aliases?: readonly string[] | undefined;
   /** How many replicas its operator makes a write wait for. Absent: it doesn't say. */
   readonly replicasNeeded?: number | undefined;
+  /** Its operator has it receive from another cluster. */
+  readonly outsideSource?: OutsideSource | undefined;
 }
 
 export interface ViewOptions {

@@ -25,7 +25,7 @@ export const createPods = ({ nodes, changed }: Pick<NodeRegistry, 'nodes' | 'cha
   let servicesOf = servicesByPod(platform);
   const addressOf = (node: NodeId): string | null => nodes.get(node)?.runtime.plan.address ?? null;
   return {
-    /** Replaces all previous reports. @returns whether a node runs somewhere else or needs other replicas now, which takes a new plan */
+    /** Replaces all previous reports. @returns whether a node runs somewhere else or replicates differently now, which takes a new plan */
     take: (next: Platform): boolean => {
       const [before, servicesBefore] = [podAt, servicesOf];
       const wasEmpty = platform.pods.length === 0;
@@ -38,7 +38,10 @@ export const createPods = ({ nodes, changed }: Pick<NodeRegistry, 'nodes' | 'cha
         const address = addressOf(node);
         const [was, is] = [before(address), podAt(address)];
         hasMoved ||=
-          was?.host !== is?.host || was?.zone !== is?.zone || was?.replicasNeeded !== is?.replicasNeeded;
+          was?.host !== is?.host ||
+          was?.zone !== is?.zone ||
+          was?.replicasNeeded !== is?.replicasNeeded ||
+          was?.outsideSource !== is?.outsideSource;
         if (JSON.stringify([was, servicesBefore(was)]) !== JSON.stringify([is, servicesOf(is)]))
           for (const group of groups) changed.add(group);
       }

@@ -3,6 +3,9 @@ import type { Ms } from '../time.ts';
 import type { ServiceReport } from './kubernetes-service.ts';
 import type { OwnPod, PodIngress } from './network-policy.ts';
 
+/** How a standby gets the log of another cluster. */
+export type OutsideSource = 'stream' | 'archive';
+
 /** Why Kubernetes has stopped or started a pod. The first ones are on purpose. */
 export const PLANNED_CHANGES = [
   'drain',
@@ -80,6 +83,8 @@ export interface PodReport {
   readonly cluster?: string;
   /** How many replicas its operator makes a write wait for. Absent: it doesn't say. */
   readonly replicasNeeded?: number;
+  /** Its operator has it receive from another cluster. */
+  readonly outsideSource?: OutsideSource;
   /** Its PersistentVolumeClaims. */
   readonly claims?: readonly string[];
   /** By container. */

@@ -75,6 +75,7 @@ const status: Rules<StandbyField | 'process' | 'hasReceiver' | 'lostSlots'> = {
   // A receiver that fails at once is started again every few seconds. Every replica can read the archive, if there is one.
   stream: read(({ isPrimary }, { process, hasReceiver }, before) => {
     if (isPrimary || process !== 'running') return null;
+    if (before.outsideSource === 'archive' && hasReceiver !== true) return 'no primary_conninfo';
     return hasReceiver === true && before.hasReceiver !== false ? 'streaming' : 'not streaming';
   }),
   isPaused: read(({ replayPaused }) => replayPaused),
@@ -96,9 +97,18 @@ const status: Rules<StandbyField | 'process' | 'hasReceiver' | 'lostSlots'> = {
     { field: 'stream', map: { streaming: 'ready' }, mapDefault: 'detached' },
   ],
   states: { table: STATES },
-  // If all instances stream, this is a replica cluster.
-  sources: { derive: ({ stream }) => (stream === 'streaming' ? ['source'] : null) },
-  runningSources: { field: 'sources' },
+  // The status doesn't tell a replica cluster. Its `Cluster` does, and so do instances that all stream.
+  sources: {
+    derive: ({ stream }, { outsideSource }) => {
+      const receives =
+        outsideSource == null ? stream === 'streaming' : stream != null && outsideSource !== 'none';
+      return receives ? ['source'] : null;
+    },
+  },
+  runningSources: {
+    derive: ({ sources, stream }) =>
+      !isStrings(sources) || stream === 'no primary_conninfo' ? null : stream === 'streaming' ? sources : [],
+  },
   isPrimaryCluster: { field: 'nativeRole', map: { primary: true }, mapDefault: null },
 
   replicaName: { field: 'memberId' },

@@ -3,6 +3,7 @@ import { IDLE } from '#lib/consensus/readings/states.ts';
 import type { ListedState } from '#lib/consensus/readings/states.ts';
 import type { Fields } from '#lib/model/clusters/fields.ts';
 import { asWords } from '#lib/model/clusters/member-state.ts';
+import type { StateSeen } from '#lib/model/clusters/member-state.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { isMembers, isPeers, statesIn } from '#lib/model/clusters/reading.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
@@ -15,6 +16,10 @@ const WITHOUT_MASTER: ListedState = {
 };
 
 const isReplica = ({ role }: Fields): boolean => role === 'follower' || role === 'learner' || role === 'peer';
+
+/** A replica that is behind by design, as one that reads an archive, is behind no member if it leads. */
+const asLeader = (seen: StateSeen): StateSeen =>
+  seen.state?.mayLast === true ? { ...seen, state: { ...seen.state, advances: true } } : seen;
 
 /**
  * Decides what a replica's master means for its cluster. The replica can't, because it doesn't know the other members.
@@ -43,7 +48,9 @@ export const withOutsideMaster = (
       role: 'leader',
       leader: null,
       // That it doesn't replicate is reported for the whole standby.
-      states: statesIn(fields.states).filter(({ state }) => state?.is !== 'symptom'),
+      states: statesIn(fields.states)
+        .filter(({ state }) => state?.is !== 'symptom')
+        .map(asLeader),
       standby: null,
     });
   const own = { sources: null, runningSources: null };

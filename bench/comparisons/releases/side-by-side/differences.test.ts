@@ -47,3 +47,13 @@ test('a page that only this build leaves firing is a regression', () => {
   ]);
   assert.deepEqual(differencesOf('failure', firing, firing).regressions, []);
 });
+
+test('a lost member must still page if clients fail, and may otherwise go untold on a route that waits', () => {
+  const theirs = [sent('NodeDown'), sent('NodeDown', { cluster: 'postgresql' })];
+  assert.deepEqual(differencesOf('member', [], theirs, { failed: ['postgresql'], waits: true }).regressions, [
+    'lost page: NodeDown postgresql',
+  ]);
+  assert.deepEqual(differencesOf('member', [], theirs.slice(0, 1)).regressions, [
+    'lost alert: NodeDown etcd',
+  ]);
+});

@@ -39,8 +39,20 @@ const onlyPaged = (sent: readonly Sent[], others: readonly Sent[]): Sent[] =>
     (each) => isPage(each) && !others.some((other) => isPage(other) && other.cluster === each.cluster),
   );
 
+interface Circumstances {
+  /** The clusters whose own client saw an outage, as when a lost member was a primary that nothing replaces. */
+  readonly failed?: readonly string[];
+  /** The receiver's route waits, so it may rightly hear nothing of a lost member. */
+  readonly waits?: boolean;
+}
+
 /** Compares what this build and another have sent in one step. */
-export const differencesOf = (kind: Kind, ours: readonly Sent[], theirs: readonly Sent[]): Differences => {
+export const differencesOf = (
+  kind: Kind,
+  ours: readonly Sent[],
+  theirs: readonly Sent[],
+  { failed = [], waits = false }: Circumstances = {},
+): Differences => {
   const isLeftFiring = ({ isResolved }: Sent): boolean => !isResolved;
   const named = (what: string, sent: readonly Sent[]): string[] =>
     sent.map(({ name, cluster }) => `${what}: ${name} ${cluster}`.trim());
@@ -48,8 +60,11 @@ export const differencesOf = (kind: Kind, ours: readonly Sent[], theirs: readonl
     onlyOurs: unmatched(ours, theirs),
     onlyTheirs: unmatched(theirs, ours),
     regressions: [
-      ...(kind === 'failure' ? named('lost page', onlyPaged(theirs, ours)) : []),
-      ...(kind === 'member'
+      ...named(
+        'lost page',
+        onlyPaged(theirs, ours).filter(({ cluster }) => kind === 'failure' || failed.includes(cluster)),
+      ),
+      ...(kind === 'member' && !waits
         ? named(
             'lost alert',
             theirs.filter((each) => isPage(each) && !ours.some(({ cluster }) => cluster === each.cluster)),

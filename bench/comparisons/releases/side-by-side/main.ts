@@ -1,5 +1,5 @@
-// Lets this build and another watch the same real etcd, Redis, Patroni and checks, and lists the messages that only one of
-// them sends. It fails if this build has a false page that the other hasn't, or lacks one of its true ones.
+// Lets this build and another watch the same real etcd, Redis, Patroni, PostgreSQL and checks, and lists the messages that only
+// one of them sends. It fails if this build has a false page that the other hasn't, or lacks one of its true ones.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -7,12 +7,15 @@ import { parseArgs } from 'node:util';
 
 import { enterNamespace, isInNamespace } from '#bench/harness/namespace.ts';
 import { eventually } from '#bench/harness/wait.ts';
-import { gapsIn } from '#bench/real/conformance/outcome.ts';
+import { ALERT_MS, gapsIn } from '#bench/real/conformance/outcome.ts';
+import type { Period } from '#bench/real/conformance/outcome.ts';
 import { say } from '#bench/real/conformance/scene.ts';
+import { USUAL_SETTINGS } from '#lib/model/alerts/route-settings.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import { differencesOf } from './differences.ts';
 import type { Sent } from './differences.ts';
+import type { ReceiverName } from './instance.ts';
 import { STEPS } from './steps.ts';
 import type { Step } from './steps.ts';
 import { startWorld } from './world.ts';
@@ -56,19 +59,26 @@ const firstPages = (sent: readonly Sent[]): string =>
     .toSorted()
     .join(', ') || 'none';
 
-/** For how long each cluster's own client couldn't write, which shows whether a page about writes was true. */
-const longestGaps = ({ clusters }: World, from: Ms): string =>
-  clusters
-    .map(({ operator: { system, writes } }) => {
-      const gaps = gapsIn(writes.filter(({ to }) => to > from));
-      return `${system.id} ${Math.round(Math.max(0, ...gaps.map((gap) => gap.to - gap.from)) / 1000)} s`;
-    })
-    .join(', ');
+/** A step that has been taken. */
+interface Taken extends Period {
+  readonly step: Step;
+  /** For how long each cluster's own client couldn't write, which shows whether a page about writes was true. */
+  readonly gaps: readonly (readonly [cluster: string, Ms])[];
+}
+
+const longestGaps = ({ clusters }: World, from: Ms): Taken['gaps'] =>
+  clusters.map(({ operator: { system, writes } }) => {
+    const gaps = gapsIn(writes.filter(({ to }) => to > from));
+    return [system.id, Math.max(0, ...gaps.map((gap) => gap.to - gap.from))];
+  });
 
 /** Prints how a pair differed in a step. @returns the regressions */
-const report = ({ kind }: Step, pair: Pair, from: Ms): readonly string[] => {
-  const [ours, theirs] = [pair.ours.sentSince(from), pair.theirs.sentSince(from)];
-  const { onlyOurs, onlyTheirs, regressions } = differencesOf(kind, ours, theirs);
+const reportPair = (taken: Taken, pair: Pair, receiver: ReceiverName): readonly string[] => {
+  const [ours, theirs] = [pair.ours.sentIn(taken, receiver), pair.theirs.sentIn(taken, receiver)];
+  const { onlyOurs, onlyTheirs, regressions } = differencesOf(taken.step.kind, ours, theirs, {
+    failed: taken.gaps.flatMap(([cluster, ms]) => (ms >= ALERT_MS ? cluster : [])),
+    waits: receiver === 'form',
+  });
   console.log(`- With ${pair.title}, both sent ${ours.length - onlyOurs.length} alerts.`);
   for (const line of [
     ...(ours.length + theirs.length > 0
@@ -82,12 +92,27 @@ const report = ({ kind }: Step, pair: Pair, from: Ms): readonly string[] => {
   return regressions;
 };
 
+/** Prints what a receiver has got in a step. @returns the regressions */
+const report = ({ pairs }: World, taken: Taken, receiver: ReceiverName): string[] => {
+  const { step, gaps } = taken;
+  console.log(`\n### ${step.name} (${step.kind})\n`);
+  if (gaps.length > 0)
+    console.log(
+      `- Longest gaps in writes: ${gaps.map(([id, ms]) => `${id} ${Math.round(ms / 1000)} s`).join(', ')}.`,
+    );
+  return pairs.flatMap((pair) =>
+    reportPair(taken, pair, receiver).map((each) => `${step.name}, ${pair.title}, ${receiver}: ${each}`),
+  );
+};
+
 const regressions: string[] = [];
 {
   await using running = new AsyncDisposableStack();
   const world = await startWorld(checkout, running);
   const atFirst = await awaitCalm(world);
   if (atFirst.length > 0) throw new Error(`The clusters don’t become healthy: ${atFirst.join(' ')}`);
+  console.log('## A receiver that gets each alert at once');
+  const all: Taken[] = [];
   for (const step of STEPS.filter(({ name }) => values.step?.includes(name) ?? true)) {
     say(step.name);
     const from = Date.now();
@@ -95,13 +120,16 @@ const regressions: string[] = [];
     await pause(1000 * step.seconds);
     await repair?.();
     const troubles = await awaitCalm(world);
-    console.log(`\n## ${step.name} (${step.kind})\n`);
     // The clients share Quorate's path.
-    if (step.kind !== 'path') console.log(`- Longest gaps in writes: ${longestGaps(world, from)}.`);
-    for (const pair of world.pairs)
-      regressions.push(...report(step, pair, from).map((each) => `${step.name}, ${pair.title}: ${each}`));
+    const taken = { step, from, to: Date.now(), gaps: step.kind === 'path' ? [] : longestGaps(world, from) };
+    all.push(taken);
+    regressions.push(...report(world, taken, 'prompt'));
     if (troubles.length > 0) console.log(`- Not calm again: ${troubles.join(' ')}`);
   }
+  say('waiting for the last messages');
+  await pause(USUAL_SETTINGS.groupIntervalMs);
+  console.log('\n## A receiver with the defaults of the form');
+  regressions.push(...all.flatMap((taken) => report(world, taken, 'form')));
 }
 console.log(`\n## Regressions\n\n${regressions.map((each) => `- ${each}`).join('\n') || 'None.'}`);
 process.exit(regressions.length === 0 ? 0 : 1); // some clients keep trying to connect

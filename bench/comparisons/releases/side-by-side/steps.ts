@@ -27,6 +27,8 @@ export interface Step {
 
 const all = ({ clusters, service }: World): Subject[] => [...clusters, service];
 const onlyClusters = ({ clusters }: World): readonly Subject[] => clusters;
+const databases = ({ clusters }: World): readonly Subject[] =>
+  clusters.filter(({ operator }) => operator.system.blockWriters !== undefined);
 const repairOf =
   (repairs: readonly (Repair | null | void)[]): Repair =>
   () =>
@@ -109,6 +111,8 @@ const respond =
   (status: number): Action =>
   async ({ service }) =>
     respondWith(status, service.operator.members);
+const deploy = inject({ ...fault('shut-down-leader'), on: 'all' }, ({ service }) => [service]);
+const lockOrders = inject(fault('blocked-writers'), databases);
 const killMajority = inject(fault('lost-quorum'));
 
 const steps = (kind: Kind, list: Readonly<Record<string, readonly [seconds: number, Action]>>): Step[] =>
@@ -122,6 +126,8 @@ export const STEPS: readonly Step[] = [
     'killed-quorate': [15, restart('SIGKILL')],
     'renewed-certificates': [10, renewCertificates],
     'changed-passwords': [15, inTurn(changePasswords, reload)],
+    'deployed-service': [10, deploy],
+    'short-migration': [8, lockOrders],
     'rolling-restart': [5, inject(fault('rolling-restart'), onlyClusters)],
   }),
   ...steps('path', {
@@ -145,6 +151,7 @@ export const STEPS: readonly Step[] = [
     'lost-quorum': [40, killMajority],
     'lost-quorum-with-lost-packets': [40, inTurn(losePackets, wait(10), killMajority)],
     'lost-quorum-before-restart': [40, inTurn(killMajority, restart('SIGKILL'))],
+    'lock-queue': [40, lockOrders],
     'failing-service': [20, respond(503)],
     'stalled-disks': [45, inject(fault('stalled-disk-all'), onlyClusters)],
     'killed-all': [30, inject({ ...fault('killed-leader'), on: 'all' })],

@@ -10,6 +10,7 @@ import { STRACE } from '#bench/harness/slow-disk.ts';
 import { mountDisk } from '#bench/real/conformance/injections.ts';
 import { secured as etcd } from '#bench/real/conformance/systems/etcd.ts';
 import { secured as patroni } from '#bench/real/conformance/systems/patroni.ts';
+import { secured as postgresql } from '#bench/real/conformance/systems/postgresql.ts';
 import { secured as redis } from '#bench/real/conformance/systems/redis.ts';
 import { ROOT } from '#lib/runtime/installation.ts';
 
@@ -57,7 +58,9 @@ const startSubject = async (secured: Secured, running: AsyncDisposableStack): Pr
  * @param running ends all of it
  */
 export const startWorld = async (otherCheckout: string, running: AsyncDisposableStack): Promise<World> => {
-  const clusters = await Array.fromAsync([etcd, redis, patroni], (secured) => startSubject(secured, running));
+  const clusters = await Array.fromAsync([etcd, redis, patroni, postgresql], (secured) =>
+    startSubject(secured, running),
+  );
   const service = await startSubject(web, running);
   const [canary = assert.fail()] = running.adopt(await createHosts(1), (hosts) => hosts.stop()).all;
   const targets = service.operator.system.cluster(service.operator.members);

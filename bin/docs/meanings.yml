@@ -148,7 +148,7 @@ keys:
   read_from.logs.*.type: The kind of server.
   read_from.logs.*.read_recent: Read it for all the time, not only before Quorate’s oldest line.
   auth: Who may use Quorate. See [Accounts](../accounts.md).
-  auth.accounts: Whether people log in; by default only if other machines can reach Quorate.
+  auth.accounts: Whether people log in; by default if other machines can reach Quorate, and for requests that a proxy forwards.
   auth.anonymous_reading: Let everybody read without logging in.
   auth.trusted_proxies: Addresses and CIDRs of reverse proxies whose `X-Forwarded-For` names the client.
   auth.tokens: API tokens for programs that are set up together with Quorate.
@@ -274,7 +274,7 @@ series:
   quorate_cluster_groups_below_min_isr: Groups with fewer replicas in sync than their minimum.
   quorate_cluster_unclean_elections_total: Elections of a replica that wasn’t in sync.
   quorate_consumer_group_lag_records: How many records a consumer `group` is behind.
-  quorate_consumer_group_lag_seconds: The same as a time. For MongoDB, how much older its last write is than the primary’s.
+  quorate_consumer_group_lag_seconds: The same as a time.
   quorate_member_info: Always 1, with the `membership`, such as `voter` or `learner`.
   quorate_member_role: 1 for the current `role`, such as `leader` or `follower`, else 0.
   quorate_member_finding: 1 for each `kind` of [finding](findings.md) that names the member. For a state that it reports, `state` has the code of its message.
@@ -298,7 +298,7 @@ series:
   quorate_member_commit_index: Its committed position in the log.
   quorate_member_applied_index: Its applied position.
   quorate_member_applied_lag: How far that is behind the cluster, in entries or bytes.
-  quorate_member_applied_lag_seconds: The same as a time.
+  quorate_member_applied_lag_seconds: The same as a time. For MongoDB, how much older its last write is than the primary’s.
   quorate_monitor_delay_seconds: The longest time for which a check, verdict or alert has been waiting for the `monitor` itself, in whole seconds.
   quorate_monitor_isolated: 1 while the `monitor` has no network.
   quorate_monitor_stall_seconds_total: Time in which the `monitor` didn’t run when it should have.

@@ -1,6 +1,7 @@
 import type { LimitSeen } from '../risks/limit.ts';
 import type { MemberRisk } from '../risks/standing.ts';
 import type { StateSeen } from './member-state.ts';
+import type { OutsideSource } from './pod.ts';
 import type {
   ConsumerGroupsSeen,
   FieldValue,
@@ -147,6 +148,8 @@ export interface DeclaredFields {
   sourceError: string;
   /** It knows that its cluster is no standby, whatever other members last said. */
   isPrimaryCluster: boolean;
+  /** No response has it. In a standby that its operator declares, rules find it among the earlier fields. */
+  outsideSource: OutsideSource | 'none';
   isReadOnlyPrimary: boolean;
 
   /** Why it doesn't count although it responds, where none of its `states` tells. */

@@ -18,7 +18,7 @@ import { SIGNAL_IDS, SIGNALS } from '#lib/model/rules/signals.ts';
 
 import { faultsOf } from './accessibility.ts';
 import { layoutFaultsOf } from './layout.ts';
-import { openPage } from './open-page.ts';
+import { openPage, untilAlive } from './open-page.ts';
 import { saveScreenshot } from './screenshot.ts';
 import { unfold } from './unfold.ts';
 
@@ -200,6 +200,7 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
   await page.getByRole('link', { name: 'New rule' }).click();
   await expect(choice(page, 'Value')).toHaveValue('c-1');
   await page.reload();
+  await untilAlive(page);
   await unfold(page, 'PromQL');
   await expect(page.getByRole('textbox', { name: 'Expression' })).toHaveText(
     'quorate_probe_sucess{node="c-1"} > 2',

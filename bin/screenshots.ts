@@ -1,4 +1,5 @@
-// Takes the pictures of the manual from the sample cluster, in about eight minutes. Run it on an idle machine.
+// Takes the pictures of the manual from the sample cluster and a PostgreSQL, in about nine minutes, and prints the README's message.
+// Run it on an idle machine.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -9,6 +10,7 @@ import { eventually } from '#bench/harness/wait.ts';
 import type { ClusterDto } from '#lib/status/schema.ts';
 
 import { openPage } from '../e2e/open-page.ts';
+import { stageLockQueue } from './screenshots/lock-queue.ts';
 import { record } from './screenshots/recording.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../docs/screenshots');
@@ -29,7 +31,7 @@ const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
 /** @param name that of the file, which ends with its theme */
 const shoot = async (name: string, address: string, prepare?: () => Promise<unknown>): Promise<void> => {
   await page.emulateMedia({ colorScheme: name.endsWith('dark') ? 'dark' : 'light' });
-  await openPage(page, product.url + address);
+  await openPage(page, new URL(address, product.url).href);
   await prepare?.();
   await sleep(DRAWN_MS);
   await page.screenshot({ path: path.join(FOLDER, `${name}.png`) });
@@ -99,3 +101,8 @@ await inject({ kind: 'disk-fill', node: 'kv-1', value: 180 }, { kind: 'skew', no
 await shoot('risks-light', '/risks', () =>
   page.locator('[data-forecast=confirmed]').waitFor({ timeout: 180_000 }),
 );
+
+await product.stop();
+const { url, message } = await stageLockQueue(running);
+await shoot('incident-light', url, () => page.getByTestId('found').waitFor());
+console.log(message);

@@ -10,9 +10,8 @@ import type { Ms } from '#lib/model/time.ts';
 import type { ClustersDto } from '#lib/status/schema.ts';
 
 import { DATABASES } from './database.ts';
-import type { Database, Session } from './database.ts';
+import { stageOf } from './stage.ts';
 import { usual, WORKLOADS } from './workloads.ts';
-import type { Stage } from './workloads.ts';
 
 /**
  * Runs each workload on a server of its own, which one Quorate with default settings watches. Those that stop clients must page
@@ -27,37 +26,6 @@ const BEFORE_MS: Ms = 25_000;
 const WATCHED_MS: Ms = 45_000;
 /** Two cores carry this many servers. */
 const AT_ONCE = 9;
-
-const stageOf = ({ dialect, connect, dump }: Database): Stage & { readonly end: () => void } => {
-  const sessions: Session[] = [];
-  let loops = new AbortController();
-  const open = async (): Promise<Session> => {
-    const session = await connect();
-    sessions.push(session);
-    return session;
-  };
-  return {
-    isPostgres: dialect === 'postgresql',
-    dump,
-    connect: open,
-    repeat: (count, everyMs, work) => {
-      const { signal } = loops;
-      const loop = async (): Promise<void> => {
-        const session = await open();
-        while (!signal.aborted) await Promise.allSettled([work(session), pause(everyMs)]);
-      };
-      for (let i = 0; i < count; i += 1) loop().catch(() => undefined);
-    },
-    quiet: () => {
-      loops.abort();
-      loops = new AbortController();
-    },
-    end: () => {
-      loops.abort();
-      for (const session of sessions) session.end();
-    },
-  };
-};
 
 /** @returns whether Quorate was right about all */
 const runAll = async (program: string, names: readonly string[]): Promise<boolean> => {

@@ -30,17 +30,20 @@ const ISOLATED_TEST = [...NODE_TEST, `--test-concurrency=${CORES + 1}`];
 /** For tests that wait in real time. Others may move a fake clock with each check, so they keep short pauses. */
 const LONGER_PAUSES = { QUORATE_LONGEST_PAUSE_MS: '250' };
 
+const BUNDLED_THREADS = { QUORATE_BUNDLED_THREADS: '1' };
+
 export const TEST_FILES: readonly string[] = globSync([
   '{bench,bin,demo,lib,lint}/**/*.test.ts',
   'e2e/*.spec.ts',
 ]).sort();
 
-type Kind = 'unit' | 'engine' | 'real' | 'kubernetes' | 'browser';
+type Kind = 'unit' | 'engine' | 'long' | 'real' | 'kubernetes' | 'browser';
 
 const kindOf = (file: string): Kind => {
   if (file.endsWith('.spec.ts')) return 'browser';
   return (
-    (['engine', 'real', 'kubernetes'] as const).find((kind) => file.endsWith(`.${kind}.test.ts`)) ?? 'unit'
+    (['engine', 'long', 'real', 'kubernetes'] as const).find((kind) => file.endsWith(`.${kind}.test.ts`)) ??
+    'unit'
   );
 };
 
@@ -112,12 +115,15 @@ const testStages = (files: readonly string[]): Record<'unit' | 'quick' | 'ci' | 
     quick: inBrowser('quick'),
     ci: [
       ...stage('engine tests', 'engine', (name, own) =>
-        step(name, [...ISOLATED_TEST, ...own], { env: { QUORATE_BUNDLED_THREADS: '1' } }),
+        step(name, [...ISOLATED_TEST, ...own], { env: BUNDLED_THREADS }),
       ),
       ...inBrowser('ci'),
     ],
     // These take an hour, so one run should show all their failures.
     rest: [
+      ...stage('long tests', 'long', (name, own) =>
+        step(name, [...ISOLATED_TEST, ...own], { env: BUNDLED_THREADS }),
+      ),
       ...stage('real tests', 'real', (name, own) =>
         step(name, [...ISOLATED_TEST, ...own], { isSlow: true, env: LONGER_PAUSES }),
       ),

@@ -30,7 +30,7 @@ import { runTrial } from './trial.ts';
  * to standard error what the client and Quorate saw.
  *
  * `node bench/real/conformance/main.ts etcd --fault stalled-disk` runs the faults whose names begin so on one system, with Quorate from
- * source. `--built` uses the build. `--save` also stores the results for the manual, and the responses for `replay.engine.test.ts`.
+ * source. `--built` uses the build. `--save` also stores the results for the manual, and the responses for `replay.long.test.ts`.
  * `--responses` only records again, without any Quorate, and takes the faults in the order of the arguments.
  */
 const { values, positionals } = parseArgs({

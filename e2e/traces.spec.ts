@@ -26,16 +26,17 @@ const order = [
   }),
 ]; // prettier-ignore
 
+/** Like an agent, which tries again while the store is still opening. */
+const send = (url: string, body: string): Promise<void> => {
+  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
+  return expect.poll(async () => (await fetch(url, request)).ok).toBe(true);
+};
+
 test('by keyboard, a failed request is found; the headline names the service and node where it failed, and leads to the span', async ({
   page,
   sample,
 }) => {
-  const sent = await fetch(`${sample.url}/v1/traces`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: otlpJson(order, TRACE, Date.now() - 100),
-  });
-  expect(sent.status).toBe(200);
+  await send(`${sample.url}/v1/traces`, otlpJson(order, TRACE, Date.now() - 100));
 
   await openPage(page, `${sample.url}/traces?service=till`);
   await expect(page.getByTestId('traces').locator(`[data-trace="${TRACE}"]`)).toContainText('POST /orders');
@@ -62,4 +63,30 @@ test('by keyboard, a failed request is found; the headline names the service and
   await expect(rows).toHaveCount(1);
   await page.getByRole('searchbox', { name: 'Search this trace' }).fill('acme');
   await expect(rows).toHaveCount(4);
+});
+
+test('spans and log lines that arrive after the page was opened appear without a reload', async ({
+  page,
+  sample,
+}) => {
+  const trace = 'c41d07e2a95b4f368d2e6b1a70f3c958';
+  const at = Date.now() - 100;
+  await send(`${sample.url}/v1/traces`, otlpJson(order.slice(1), trace, at));
+  // Through a link: a page that is loaded whole renders again as it comes alive, which would hide a missing refresh.
+  await openPage(page, `${sample.url}/traces?service=till`);
+  const read = page.waitForResponse((response) => response.url().includes(`/api/traces/${trace}`));
+  await page.getByTestId('traces').locator(`[data-trace="${trace}"]`).getByRole('link').click();
+  await read;
+  const verdict = page.getByTestId('verdict');
+  await expect(verdict).toHaveText('The first span hasn’t arrived yet.');
+
+  await send(`${sample.url}/v1/traces`, otlpJson(order.slice(0, 1), trace, at));
+  await expect(verdict).toHaveText('Failed at bank on kv-2, which reported an error.');
+
+  const moment = page.getByTestId('node-moment');
+  await expect(moment.getByRole('heading', { name: 'kv-2 logs at that time' })).toBeVisible();
+  const values = [[`${at}000000`, 'kv-2 declined the card']];
+  const streams = [{ stream: { service_name: 'till', level: 'error' }, values }];
+  await send(`${sample.url}/loki/api/v1/push`, JSON.stringify({ streams }));
+  await expect(moment).toContainText('kv-2 declined the card');
 });

@@ -1,3 +1,5 @@
+import { useCallback } from 'react';
+
 import { SectionHead } from '#components/marks/section-head.tsx';
 import { useJson } from '#components/shell/read.ts';
 import { useSnapshot } from '#components/shell/live.ts';
@@ -20,6 +22,11 @@ export const NodeMoment = ({ node, at }: { node: string; at: string }) => {
   const t = useTranslations();
   const name = useSnapshot().nodes.get(node)?.name ?? node;
   const instant = Date.parse(at);
+  // SWR restarts its timer for each new function, and this renders with each snapshot.
+  const refreshInterval = useCallback(
+    () => (serverNow() - instant < 12 * REFRESH_MS ? REFRESH_MS : 0),
+    [instant],
+  );
   const { data, error } = useJson(
     address('/api/nodes/{node}/signals', {
       node,
@@ -27,7 +34,7 @@ export const NodeMoment = ({ node, at }: { node: string; at: string }) => {
       to: new Date(instant + AFTER_MS).toISOString(),
       limit: LINES,
     }),
-    { refreshInterval: () => (serverNow() - instant < 12 * REFRESH_MS ? REFRESH_MS : 0) },
+    { refreshInterval },
   );
   return (
     <aside className="grid min-w-0 content-start gap-4" data-testid="node-moment">

@@ -160,7 +160,12 @@ export const TracePage = ({
   const { data, error, mutate } = useJson(address('/api/traces/{trace}', { trace: id }), {
     ...(first === null ? {} : { fallbackData: first }),
     revalidateOnFocus: false,
-    refreshInterval: (latest) => (latest !== undefined && mayGrow(latest, serverNow()) ? REFRESH_MS : 0),
+    // SWR doesn't pass the fallback, and doesn't ask again if its own first read brings nothing new.
+    refreshInterval: (latest) => {
+      const shown = latest ?? first;
+      return shown !== null && mayGrow(shown, serverNow()) ? REFRESH_MS : 0;
+    },
+    refreshWhenHidden: true, // or a tab in the background would keep what it had, as if no more had arrived
   });
   const changed = useCallback(() => void mutate(), [mutate]);
   if (error instanceof ApiError && error.status === 404)

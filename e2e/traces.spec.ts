@@ -26,17 +26,14 @@ const order = [
   }),
 ]; // prettier-ignore
 
-/** Like an agent, which tries again while the store is still opening. */
-const send = (url: string, body: string): Promise<void> => {
-  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
-  return expect.poll(async () => (await fetch(url, request)).ok).toBe(true);
-};
+const post = async (url: string, body: string): Promise<number> =>
+  (await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).status;
 
 test('by keyboard, a failed request is found; the headline names the service and node where it failed, and leads to the span', async ({
   page,
   sample,
 }) => {
-  await send(`${sample.url}/v1/traces`, otlpJson(order, TRACE, Date.now() - 100));
+  expect(await post(`${sample.url}/v1/traces`, otlpJson(order, TRACE, Date.now() - 100))).toBe(200);
 
   await openPage(page, `${sample.url}/traces?service=till`);
   await expect(page.getByTestId('traces').locator(`[data-trace="${TRACE}"]`)).toContainText('POST /orders');
@@ -71,7 +68,10 @@ test('spans and log lines that arrive after the page was opened appear without a
 }) => {
   const trace = 'c41d07e2a95b4f368d2e6b1a70f3c958';
   const at = Date.now() - 100;
-  await send(`${sample.url}/v1/traces`, otlpJson(order.slice(1), trace, at));
+  // A span that ends after the test keeps the trace new, however slow the machine is.
+  const lastsMs = 300_000;
+  const long = makeSpan({ id: id(5), parent: id(2), service: 'till', duration: lastsMs * 1000 });
+  expect(await post(`${sample.url}/v1/traces`, otlpJson([...order.slice(1), long], trace, at))).toBe(200);
   // Through a link: a page that is loaded whole renders again as it comes alive, which would hide a missing refresh.
   await openPage(page, `${sample.url}/traces?service=till`);
   const read = page.waitForResponse((response) => response.url().includes(`/api/traces/${trace}`));
@@ -80,13 +80,13 @@ test('spans and log lines that arrive after the page was opened appear without a
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toHaveText('The first span hasn’t arrived yet.');
 
-  await send(`${sample.url}/v1/traces`, otlpJson(order.slice(0, 1), trace, at));
+  expect(await post(`${sample.url}/v1/traces`, otlpJson(order.slice(0, 1), trace, at))).toBe(200);
   await expect(verdict).toHaveText('Failed at bank on kv-2, which reported an error.');
 
   const moment = page.getByTestId('node-moment');
   await expect(moment.getByRole('heading', { name: 'kv-2 logs at that time' })).toBeVisible();
-  const values = [[`${at}000000`, 'kv-2 declined the card']];
+  const values = [[`${at + lastsMs}000000`, 'kv-2 declined the card']];
   const streams = [{ stream: { service_name: 'till', level: 'error' }, values }];
-  await send(`${sample.url}/loki/api/v1/push`, JSON.stringify({ streams }));
+  expect(await post(`${sample.url}/loki/api/v1/push`, JSON.stringify({ streams }))).toBe(204);
   await expect(moment).toContainText('kv-2 declined the card');
 });

@@ -1,11 +1,24 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { Socket } from 'node:net';
+import { Transform } from 'node:stream';
+
+import type { Ms } from '#lib/model/time.ts';
 
 import { eventually } from './wait.ts';
 
-/** Forwards one loopback port to another, so that connections can be cut without root. */
-export const startRelay = async (port: number, toPort: number) => {
+/** Passes each chunk on after the same delay, however many are on their way. */
+const delaying = (ms: Ms): Transform =>
+  new Transform({
+    transform(chunk, _encoding, next) {
+      setTimeout(() => this.push(chunk), ms);
+      next();
+    },
+    flush: (next) => void setTimeout(next, ms),
+  });
+
+/** Forwards one loopback port to another, so that connections can be cut or slowed without root. */
+export const startRelay = async (port: number, toPort: number, roundTripMs: Ms = 0) => {
   const open = new Map<Socket, string>();
   let blocked: string | null = null;
   let swallowed: string | null = null;
@@ -25,7 +38,8 @@ export const startRelay = async (port: number, toPort: number) => {
         awaited.work();
         awaited = null;
       });
-      client.pipe(upstream).pipe(client);
+      client.pipe(upstream);
+      (roundTripMs === 0 ? upstream : upstream.pipe(delaying(roundTripMs))).pipe(client);
     });
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');

@@ -18,7 +18,11 @@ const start = (t: TestContext) => {
   let now = 0;
   const clock = { wall: () => now, mono: () => now };
   const queue = new RequestQueue(clock.mono);
-  const member = { isReachable: true, open: [] as { url: string; isFresh: boolean; end: () => void }[] };
+  const member = {
+    isReachable: true,
+    bytesSent: 0,
+    open: [] as { url: string; isFresh: boolean; end: () => void }[],
+  };
   const results: string[] = [];
   const endpoint = (url: string, slot: string) => {
     const note = ({ outcome, error }: ProbeAnswer) => void results.push(error ?? `${url} ${outcome}`);
@@ -37,6 +41,7 @@ const start = (t: TestContext) => {
           return {
             expire: () => landing.land('timeout', 'closed'),
             hasReachedServer: () => member.isReachable,
+            progress: () => member.bytesSent,
           };
         },
         close: () => undefined,
@@ -111,6 +116,30 @@ test('a timeout on a reused connection isn’t reported, unless a new one times 
   ]);
   for (const url of ['/a', '/b']) answer(url);
   assert.deepEqual(results(), [], 'late responses are dropped');
+});
+
+test('a login gets more time while the server answers its steps, but not for ever', (t) => {
+  const timeoutsUntilResult = (answeredSteps: number, isReused = false): number => {
+    const { endpoint, member, answer, pass, results } = start(t);
+    const alive = endpoint('/alive', 'heartbeat');
+    alive.probe();
+    if (isReused) {
+      answer('/alive');
+      results();
+      alive.probe();
+    }
+    let timeouts = 0;
+    for (; results().length === 0; timeouts += 1) {
+      if (timeouts < answeredSteps) member.bytesSent += 1;
+      pass(TIMEOUT_MS);
+    }
+    return timeouts;
+  };
+  assert.deepEqual(
+    [0, 1, 3, 100].map((steps) => timeoutsUntilResult(steps)),
+    [1, 2, 4, 5],
+  );
+  assert.equal(timeoutsUntilResult(100, true), 1);
 });
 
 test('two endpoints whose connections are both lost are read over new ones, without a failure', (t) => {

@@ -19,6 +19,9 @@ export interface QueuedOptions extends Omit<ProberOptions, 'connector'> {
   readonly open: (onReset: () => void) => Prober;
 }
 
+/** How often the timeout of a request over a new connection may begin again. */
+const MAX_EXTENSIONS = 4;
+
 interface Request extends QueuedRequest {
   readonly queue: RequestQueue;
   readonly done: (answer: ProbeAnswer) => void;
@@ -28,6 +31,8 @@ interface Request extends QueuedRequest {
   connection: Prober | null;
   isReused: boolean;
   fillsSlot: boolean;
+  /** Its progress when it was sent, and each time that its timeout began again. */
+  readonly steps: unknown[];
 }
 
 /** Probes an endpoint of a member through its queue. A response that comes after its timeout is outdated, and is dropped. */
@@ -57,6 +62,7 @@ export class QueuedProber implements Prober, Flight {
       connection: null,
       isReused: false,
       fillsSlot: false,
+      steps: [],
       send: () => this.#send(request, fresh),
       hold: (by) => this.#hold(request, by.name),
       progress: () => request.flight?.progress?.(),
@@ -76,12 +82,13 @@ export class QueuedProber implements Prober, Flight {
     const request = this.#request;
     if (request === null) return;
     const sentAt = request.sentAt ?? clock.mono();
-    const leftMs = sentAt + timeoutMs - clock.mono();
+    const leftMs = sentAt + Math.max(1, request.steps.length) * timeoutMs - clock.mono();
     if (leftMs > 0) {
       // After a stall of this thread, responses that have arrived are read first.
       this.#timer = setTimeout(() => setImmediate(() => this.expire()), Math.ceil(timerMs(leftMs))).unref();
       return;
     }
+    if (this.#extend(request)) return this.expire();
     if (closesAtTimeout || request.flight?.hasReachedServer?.() === false) return request.flight?.expire();
     this.#keep(request, sentAt);
     // The timeout may be that of the connection. A heartbeat is repeated anyway, and its silence is what counts.
@@ -113,9 +120,21 @@ export class QueuedProber implements Prober, Flight {
       request.flight = request.connection.probe(isFresh, end);
       request.isReused =
         !isFresh && this.#answeredAt !== null && request.flight.hasReachedServer?.() !== false;
+      request.steps.push(request.flight.progress?.());
     } catch (cause) {
       new Landing(clock, end).land('unreachable', `the probe could not be sent: ${messageOf(cause)}`);
     }
+  }
+
+  /**
+   * Gives a login more time for as long as the server answers its steps. It can take ten round trips, and a late response
+   * closes its connection, so a distant or busy server would otherwise never be read.
+   */
+  #extend({ flight, isReused, steps }: Request): boolean {
+    const progress = flight?.progress?.();
+    if (isReused || !progress || progress === steps.at(-1) || steps.length > MAX_EXTENSIONS) return false;
+    steps.push(progress);
+    return true;
   }
 
   #open(): Prober {

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { NO_PGBOUNCER, startPgBouncer } from '#bench/harness/pgbouncer.ts';
+import { freePort } from '#bench/harness/ports.ts';
 import { NO_POSTGRES } from '#bench/harness/postgres.ts';
+import { startRelay } from '#bench/harness/relay.ts';
 import { eventually } from '#bench/harness/wait.ts';
 
 import {
@@ -157,6 +159,17 @@ void test('our session doesn’t keep a smart shutdown from ending', options, as
   await server.stop('smart');
   await until('it is down', ({ level }) => level === 'lost');
 });
+
+void test(
+  'a server on another continent is read, although its login outlasts the timeout',
+  options,
+  async (t) => {
+    const server = await startPrimary(t);
+    const port = await freePort();
+    t.after((await startRelay(port, server.port, 250)).stop);
+    await watch(t, [{ port }]).until('it is read', isHealthyWith(0));
+  },
+);
 
 void test('two addresses of one server are one member', options, async (t) => {
   const server = await startPrimary(t);

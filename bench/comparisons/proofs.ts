@@ -7,7 +7,7 @@ export const COMPARISONS: Proofs = {
     run: script('comparisons/releases/side-by-side/main.ts'),
     does: 'the messages that only this build or another sends; 45 minutes',
     needs: 'root, nft, strace, etcd, Redis, Patroni, PostgreSQL',
-    takes: 'CHECKOUT [--step NAME]',
+    takes: 'CHECKOUT [--step NAME] [--only defaults|write-checks]',
     isMarkdown: true,
   },
   alertmanager: {

@@ -18,7 +18,7 @@ import type { Sent } from './differences.ts';
 import type { ReceiverName } from './instance.ts';
 import { STEPS } from './steps.ts';
 import type { Step } from './steps.ts';
-import { startWorld } from './world.ts';
+import { SETUPS, startWorld } from './world.ts';
 import type { Pair, World } from './world.ts';
 
 /** A cluster that was in trouble is asked at the fast pace for this long. */
@@ -27,21 +27,28 @@ const RECOVERY_MS: Ms = 150_000;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { step: { type: 'string', multiple: true } },
+  options: { step: { type: 'string', multiple: true }, only: { type: 'string' } },
 });
 const checkout = path.resolve(positionals[0] ?? '');
 const names = STEPS.map(({ name }) => name);
 if (positionals.length !== 1 || !existsSync(path.join(checkout, 'dist')))
   throw new Error('Give the folder of another checkout, in which `npm ci && npm run build` has run.');
 if (values.step?.some((name) => !names.includes(name))) throw new Error(`--step takes ${names.join(', ')}`);
+const setups = SETUPS.filter((name) => name === (values.only ?? name));
+if (setups.length === 0) throw new Error(`--only takes ${SETUPS.join(' or ')}`);
 enterNamespace(true);
 if (!isInNamespace()) throw new Error('This needs network namespaces.');
 
+const troublesOf = async ({ title, ours, theirs }: Pair): Promise<string[]> => [
+  ...(await ours.troubles()).map((each) => `This build, with ${title}: ${each}`),
+  ...(await theirs.troubles()).map((each) => `The other, with ${title}: ${each}`),
+];
+
 /** @returns what still troubles an instance when the time is over */
-const awaitCalm = async ({ instances }: World): Promise<string[]> => {
+const awaitCalm = async ({ pairs }: World): Promise<string[]> => {
   let [troubles, troubledAt] = [[] as string[], Date.now()];
   const isCalm = async (): Promise<boolean> => {
-    troubles = (await Promise.all(instances.map((each) => each.troubles()))).flat();
+    troubles = (await Promise.all(pairs.map(troublesOf))).flat();
     if (troubles.length > 0) troubledAt = Date.now();
     return Date.now() - troubledAt > CALM_MS;
   };
@@ -108,9 +115,9 @@ const report = ({ pairs }: World, taken: Taken, receiver: ReceiverName): string[
 const regressions: string[] = [];
 {
   await using running = new AsyncDisposableStack();
-  const world = await startWorld(checkout, running);
+  const world = await startWorld(checkout, setups, running);
   const atFirst = await awaitCalm(world);
-  if (atFirst.length > 0) throw new Error(`The clusters don’t become healthy: ${atFirst.join(' ')}`);
+  if (atFirst.length > 0) throw new Error(`The clusters don’t become healthy:\n${atFirst.join('\n')}`);
   console.log('## A receiver that gets each alert at once');
   const all: Taken[] = [];
   for (const step of STEPS.filter(({ name }) => values.step?.includes(name) ?? true)) {

@@ -24,9 +24,12 @@ export interface Subject {
   readonly operator: Operator;
 }
 
+export const SETUPS = ['defaults', 'write-checks'] as const;
+type Setup = (typeof SETUPS)[number];
+
 /** Both builds with the same configuration. */
 export interface Pair {
-  readonly title: string;
+  readonly title: Setup;
   readonly ours: Instance;
   readonly theirs: Instance;
 }
@@ -54,10 +57,14 @@ const startSubject = async (secured: Secured, running: AsyncDisposableStack): Pr
 };
 
 /**
- * Starts the clusters, and each build twice: with the defaults, and with write checks.
+ * Starts the clusters, and both builds for each setup.
  * @param running ends all of it
  */
-export const startWorld = async (otherCheckout: string, running: AsyncDisposableStack): Promise<World> => {
+export const startWorld = async (
+  otherCheckout: string,
+  setups: readonly Setup[],
+  running: AsyncDisposableStack,
+): Promise<World> => {
   const clusters = await Array.fromAsync([etcd, redis, patroni, postgresql], (secured) =>
     startSubject(secured, running),
   );
@@ -76,11 +83,12 @@ export const startWorld = async (otherCheckout: string, running: AsyncDisposable
     await operator.change(async () => (keys = await operator.system.writeCheck?.(operator.members)));
     return { ...operator.clusterKeys(), write_check: keys };
   });
-  const setups = [
-    { title: 'defaults', name: 'without', entries: clusters.map(({ operator }) => operator.clusterKeys()) },
-    { title: 'write checks', name: 'with', entries: withChecks },
-  ] as const;
-  const pairs = await Array.fromAsync(setups, async ({ title, name, entries }) => {
+  const settings = {
+    defaults: { name: 'without', entries: clusters.map(({ operator }) => operator.clusterKeys()) },
+    'write-checks': { name: 'with', entries: withChecks },
+  } as const;
+  const pairs = await Array.fromAsync(setups, async (title) => {
+    const { name, entries } = settings[title];
     const start = async (checkout: string): Promise<Instance> =>
       running.adopt(await startInstance(checkout, name, { ...common, clusters: entries }), (each) =>
         each.stop(),

@@ -231,3 +231,32 @@ test('NodeDown waits two minutes in one cluster and pages in another, and drafts
   await button(page, 'Save').click();
   await expect.poll(pages).toContain('NodeDown calm');
 });
+
+test('a form that is opened before the first scrape gets its labels and its proposal afterwards', async ({
+  page,
+}) => {
+  const product = await start(startProduct({ config: '{}' }));
+  await openPage(page, `${product.url}/rules/new`);
+  await choice(page, 'When').selectOption('metric');
+  await button(page, 'Add filter').click();
+  const inVain = [/\/labels\?.*jobs_waiting/, /max\(jobs_waiting/].map((asked) =>
+    page.waitForResponse((response) => asked.test(`${response.url()} ${response.request().postData()}`)),
+  );
+  await choice(page, 'Metric').fill('jobs_waiting');
+  await Promise.all(inVain);
+
+  const { address } = await start(
+    serve((_, response) =>
+      response.setHeader('content-type', 'text/plain').end('jobs_waiting{queue="mail"} 4\n'),
+    ),
+  );
+  await product.change('POST /api/targets', {
+    kind: 'exporter',
+    name: 'jobs',
+    address,
+    path: '/metrics',
+    intervalMs: 2000,
+  });
+  await expect.soft(page.locator('datalist option', { hasText: /^queue$/ })).toBeAttached();
+  await expect(page.getByTestId('proposal')).toContainText('about 4. With 6, the rule wouldn’t have fired.');
+});

@@ -10,6 +10,8 @@ import { request } from '#lib/view/client/http.ts';
 import { serverNow } from '#lib/view/client/server-clock.ts';
 import { proposeThreshold } from '#lib/view/rule-builder/proposal.ts';
 
+import { useReread } from './use-reread.ts';
+
 const HISTORY_MS = 7 * DAY_MS;
 const POINTS = 300;
 const MIN_STEP_MS = 2000;
@@ -86,14 +88,11 @@ const propose = async ({
 export const useProposal = (asked: Asked | null): Proposal | null => {
   const debounced = useDebounced(asked);
   const isWanted = debounced !== null && debounced.query !== '' && directionOf(debounced.op) !== 0;
-  const { data } = useSWRImmutable(
+  const read = useSWRImmutable(
     isWanted ? ['rule-proposal', debounced] : null,
     ([, each]: [string, Asked]) => propose(each),
-    {
-      shouldRetryOnError: false,
-      revalidateOnMount: true,
-      refreshInterval: (proposal) => (proposal === null ? 10_000 : 0),
-    },
+    { shouldRetryOnError: false, revalidateOnMount: true },
   );
-  return JSON.stringify(asked) === JSON.stringify(debounced) ? (data ?? null) : null;
+  useReread(read, read.data === null, 10_000);
+  return JSON.stringify(asked) === JSON.stringify(debounced) ? (read.data ?? null) : null;
 };

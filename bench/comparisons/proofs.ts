@@ -5,7 +5,7 @@ import type { Proofs } from '../proof.ts';
 export const COMPARISONS: Proofs = {
   release: {
     run: script('comparisons/releases/side-by-side/main.ts'),
-    does: 'the messages that only this build or another sends; 45 minutes',
+    does: 'the messages that only this build or another sends; about an hour',
     needs: 'root, nft, strace, etcd, Redis, Patroni, PostgreSQL',
     takes: 'CHECKOUT [--step NAME] [--only defaults|write-checks]',
     isMarkdown: true,

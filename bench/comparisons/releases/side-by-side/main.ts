@@ -56,6 +56,14 @@ const awaitCalm = async ({ pairs }: World): Promise<string[]> => {
   return [...new Set(troubles)];
 };
 
+/** From its third outage in ten minutes on, an alert stays firing, and would hide the next steps. A restart ends that count. */
+const forgetOutages = async (world: World, step: Period): Promise<void> => {
+  const sent = world.pairs.flatMap(({ ours }) => ours.sentIn(step, 'prompt'));
+  if (!sent.some(({ severity }) => severity === 'critical')) return;
+  await Promise.all(world.instances.map((each) => each.restart('SIGTERM')));
+  await awaitCalm(world);
+};
+
 const lineOf = ({ name, severity, cluster, node, summary, afterSeconds, isResolved }: Sent): string =>
   `\`${[name, cluster, node].filter(Boolean).join(' ')}\`, ${severity}, after ${afterSeconds} s${isResolved ? '' : ', still firing'}: ${summary}`;
 
@@ -132,6 +140,7 @@ const regressions: string[] = [];
     all.push(taken);
     regressions.push(...report(world, taken, 'prompt'));
     if (troubles.length > 0) console.log(`- Not calm again: ${troubles.join(' ')}`);
+    await forgetOutages(world, taken);
   }
   say('waiting for the last messages');
   await pause(USUAL_SETTINGS.groupIntervalMs);

@@ -12,7 +12,7 @@ const TIMEOUT_MS = 2000;
 
 /** A member that answers only when the test says so, and a clock that moves only then. */
 const start = (t: TestContext) => {
-  t.mock.timers.reset();
+  t.mock.reset(); // a mock of a mock would outlast the test
   t.mock.timers.enable({ apis: ['setTimeout'] });
   t.mock.method(globalThis, 'setImmediate', (work: () => void) => work());
   let now = 0;

@@ -41,8 +41,8 @@ const SETTINGS: Readonly<Record<string, object>> = {
   teamsconnector: { webhook_url: 'http://h.example/' },
 };
 
-const requestOf = (kind: string, message: WebhookPayload): object => {
-  const request = receiverTypeOf(kind).request(SETTINGS[kind], message, 0);
+const requestOf = (kind: string, message: WebhookPayload, notice = noticeIn(message)): object => {
+  const request = receiverTypeOf(kind).request(SETTINGS[kind], message, 0, { notice });
   if ('mail' in request) return request.mail;
   const { atSending, body } = { ...request, ...request.withButton };
   return atSending?.(0, () => '').body ?? body;
@@ -149,8 +149,9 @@ test('without an address of Quorate, no receiver gets a link, nor what is left o
 test('no message is longer than its service accepts, however many alerts there are and whatever they say', async () => {
   await fc.assert(
     fc.property(messages, (message) => {
+      const notice = noticeIn(message);
       for (const [kind, name, limit, isBytes] of LIMITS) {
-        const request = requestOf(kind, message);
+        const request = requestOf(kind, message, notice);
         const parts = name === null ? [request] : textsIn(request, name);
         assert.ok(parts.length > 0, `${kind} has ${name}`);
         for (const part of parts) {

@@ -127,8 +127,8 @@ export class QueuedProber implements Prober, Flight {
   }
 
   /**
-   * Gives a login more time for as long as the server answers its steps. It can take ten round trips, and a late response
-   * closes its connection, so a distant or busy server would otherwise never be read.
+   * Gives the first request of a connection more time while the server answers its steps. With a login, it can take ten round
+   * trips, and a late response closes its connection, so a distant or busy server would otherwise never be read.
    */
   #extend({ flight, isReused, steps }: Request): boolean {
     const progress = flight?.progress?.();

@@ -67,10 +67,10 @@ const forgetOutages = async (world: World, step: Period): Promise<void> => {
 const lineOf = ({ name, severity, cluster, node, summary, afterSeconds, isResolved }: Sent): string =>
   `\`${[name, cluster, node].filter(Boolean).join(' ')}\`, ${severity}, after ${afterSeconds} s${isResolved ? '' : ', still firing'}: ${summary}`;
 
-/** The time to the first page about each cluster. */
+/** The first page about each cluster. It also shows a false page that both builds sent. */
 const firstPages = (sent: readonly Sent[]): string =>
   [...Map.groupBy(sent, ({ severity, cluster }) => (severity === 'critical' ? cluster || 'Quorate' : ''))]
-    .flatMap(([cluster, [first]]) => (cluster === '' ? [] : `${cluster} ${first?.afterSeconds} s`))
+    .flatMap(([cluster, [first]]) => (cluster === '' ? [] : `${cluster} ${first?.name} ${first?.afterSeconds} s`))
     .toSorted()
     .join(', ') || 'none';
 

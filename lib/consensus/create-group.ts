@@ -30,6 +30,7 @@ import { isExplained, reportsTrouble } from './view/clients/explained.ts';
 import type { ClusterPlan } from './view/cluster-plan.ts';
 import { POLICIES } from './view/leader/leadership-policy.ts';
 import { withOwnWrites } from './view/leader/split.ts';
+import { isSilent } from './view/liveness.ts';
 import type { NodeLiveness } from './view/liveness.ts';
 import { withDropped } from './view/members/dropped.ts';
 import { withWords } from './view/members/own-reports.ts';
@@ -263,6 +264,7 @@ export const createGroup = (
       snapshot = seen;
       if (status !== null && status.isOutage !== true && hasFinding(status, 'quorum-lost'))
         clientChecks.excuseWrites(mono);
+      for (const node of ids) if (isSilent(liveness(node))) clientChecks.noteSilence(node, mono);
       clients = clientChecks.evidence(
         ids,
         (...failure) => isExplained(seen, ...failure),

@@ -23,7 +23,7 @@ interface Fault extends Pick<Simulation, 'killed'> {
   hasLogin?: boolean;
   readCheck?: object | false;
   /** From 0 on, this member answers nothing. Its host takes connections, or doesn't. */
-  silent?: { member: number; accepted: boolean };
+  silent?: { member: number; accepted: boolean; untilMs?: number };
 }
 
 /** An etcd that member 1 leads. Faults begin at 0. */
@@ -60,7 +60,8 @@ const play = (
     respond: (name, target, tMs) => {
       if (isOffline?.(tMs)) return null;
       const member = Number(name.slice(1));
-      if (member === silent?.member && tMs >= 0) return { afterMs: Infinity, accepted: silent.accepted };
+      if (member === silent?.member && tMs >= 0 && tMs < (silent.untilMs ?? Infinity))
+        return { afterMs: (silent.untilMs ?? Infinity) - tMs, accepted: silent.accepted };
       const route = target.kind === 'http' ? target.url.split('/').at(-1) : '';
       if (route === 'metrics') return { body: `${metrics?.(member, tMs) ?? 'up 1'}\n` };
       if (route === 'health') return { body: `{"health":"${isHealthy?.(member, tMs) ?? true}"}` };
@@ -365,9 +366,9 @@ test('writes that failed while the monitor had no network are no outage afterwar
 });
 
 test('a write that can’t connect to a silent leader is an outage once its host is known to be down', () => {
-  const failure = { ...UNREACHABLE, did: 'write', sentAt: 0, at: 0 } as const;
+  const failure = { ...UNREACHABLE, did: 'write', sentAt: 0, at: 11_000 } as const;
   const limits = { intervalMs: 5000, timeoutMs: 5000, slowMs: 300, address: null };
-  const write = { limits, last: failure, recent: [failure], wasReached: true, failure };
+  const write = { limits, last: failure, recent: [failure], wasReached: true, failure, silent: [] };
   const clients = { members: new Map(), failing: new Map(), writable: [], write, writers: 'leader' } as const;
   const effectWith = (states: string, isHostDown: boolean) =>
     effectOf(statusOf({ states, seen: { n1: { isHostDown: () => isHostDown } }, facts: { clients } }));
@@ -375,6 +376,29 @@ test('a write that can’t connect to a silent leader is an outage once its host
     [effectWith('suu', false), effectWith('suu', true), effectWith('usu', false)],
     ['hides', 'stops-writes', 'stops-writes'],
   );
+});
+
+const kindsIn = (moments: readonly Moment[]): string[] => [
+  ...new Set(
+    moments
+      .flatMap(({ cluster }) => cluster.status.findings ?? [])
+      .flatMap(({ kind }) => kind.match(/^write-.*/) ?? []),
+  ),
+];
+
+test('writes that couldn’t reach a silent leader are no outage when it answers again', () => {
+  const silent = { member: 1, accepted: false, untilMs: 27_000 };
+  const after = (untilMs: number) => kindsIn(play({ silent, write: from0(UNREACHABLE, untilMs) }, 45_000));
+  assert.deepEqual(after(27_000), ['write-unreachable']);
+  assert.deepEqual(after(Infinity), ['write-unreachable', 'write-fails']);
+});
+
+test('writes without an answer are no outage while a member is silent for a few seconds', () => {
+  const cut = (result: Partial<ClientResult>, untilMs: number) =>
+    kindsIn(play({ silent: { member: 1, accepted: true, untilMs }, write: from0(result, untilMs) }));
+  assert.deepEqual([cut(FAILED, 9000), cut(UNREACHABLE, 9000)], [[], []]);
+  assert.deepEqual(cut(FAILED, 17_000), ['write-fails']);
+  assert.deepEqual(cut({ outcome: 'failed', error: 'database space exceeded' }, 9000), ['write-fails']);
 });
 
 test('writes stay slow although one gets through between two stalls', () => {

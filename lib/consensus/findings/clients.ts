@@ -1,7 +1,10 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
+import type { Ms } from '#lib/model/time.ts';
 
 import type { Checked } from '../view/clients/check-log.ts';
+import { isUnanswered } from '../view/clients/client-checks.ts';
+import { isSilent } from '../view/liveness.ts';
 import type { ReportedFacts } from './facts.ts';
 import { leaderlessGroups } from './groups.ts';
 import { about } from './kind.ts';
@@ -10,20 +13,41 @@ import { hangingLeader, presumedLeader } from './writers.ts';
 
 /** This many separate failures among the recent writes are no longer elections. */
 const INTERMITTENT = 3;
+/** After a cut of a few seconds, TCP waits about as long again before it repeats what was lost. */
+const SHORT_CUT_MS: Ms = 10_000;
 
 /** What a check shows, with its evidence; null: no fault. */
 type Shown<Fault> = readonly [Fault, Evidence] | null;
 
 const errorOf = ({ error = '' }: Checked): Evidence => ({ error });
 
-/** Whether a member that takes writes is silent, and may be so only to us. */
-const mayBeHidden = ({ clients, cluster, view: { leader }, liveness }: ReportedFacts): boolean => {
+/** The members that take writes and were silent during the last one, perhaps only to us. */
+const hiddenWriters = ({ clients, cluster, view: { leader }, liveness }: ReportedFacts): NodeId[] => {
   const writer = clients?.writers === 'leader' && leader.state === 'one' ? leader.node : null;
-  return cluster.members.some(({ node }) => {
-    const { state, withheld, isHostDown } = liveness(node);
-    const isSilent = state === 'suspect' || state === 'unknown';
-    return isSilent && node === (writer ?? node) && (withheld || isHostDown?.() !== true);
-  });
+  const mayBeHidden = (node: NodeId): boolean => {
+    const seen = liveness(node);
+    if (isSilent(seen)) return seen.withheld || seen.isHostDown?.() !== true;
+    // Its return doesn't turn the writes that couldn't reach it into an outage.
+    return seen.state !== 'down' && clients?.write?.silent.includes(node) === true;
+  };
+  return cluster.members
+    .map(({ node }) => node)
+    .filter((node) => node === (writer ?? node) && mayBeHidden(node));
+};
+
+/**
+ * Whether a short cut of our path would explain the writes that have got nothing so far. One such write is enough to fail the
+ * next ones at once, because the gate sends nothing more to a silent member.
+ */
+const mayBeShortCut = (facts: ReportedFacts, failure: Checked): boolean => {
+  const { before, liveness } = facts;
+  if (failure.outcome !== 'unreachable' && !isUnanswered(failure)) return false;
+  const wasFound = before?.findings?.some(
+    ({ kind }) => kind === 'write-fails' || kind === 'write-unreachable',
+  );
+  if (wasFound === true || failure.at - failure.sentAt >= SHORT_CUT_MS) return false;
+  const hidden = hiddenWriters(facts);
+  return hidden.length > 0 && hidden.every((node) => liveness(node).isUnreachable !== true);
 };
 
 const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all-fail' | 'some-fail'> => {
@@ -35,8 +59,8 @@ const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all
   if (wasReached && faultIn(last.error ?? '') === 'certificate-expired') return ['all-fail', errorOf(last)];
   if (last.outcome === 'denied' || (last.outcome === 'unreachable' && !wasReached))
     return ['broken', errorOf(last)];
-  if (failure !== null) {
-    if (failure.outcome === 'unreachable' && (limits.address !== null || mayBeHidden(facts)))
+  if (failure !== null && !mayBeShortCut(facts, failure)) {
+    if (failure.outcome === 'unreachable' && (limits.address !== null || hiddenWriters(facts).length > 0))
       return ['unreachable', errorOf(failure)];
     // Where any member takes writes, the check has one queue or stream. Others may still have their leaders.
     const isOfGroup =

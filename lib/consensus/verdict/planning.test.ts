@@ -82,7 +82,7 @@ test('after a planned stop, failing writes become an outage only once a failover
   } as const;
   const failure = { outcome: 'failed', did: 'write', sentAt: 0, at: 0 } as const;
   const limits = { intervalMs: 5000, timeoutMs: 5000, slowMs: 300, address: null };
-  const write = { limits, last: failure, recent: [failure], wasReached: true, failure };
+  const write = { limits, last: failure, recent: [failure], wasReached: true, failure, silent: [] };
   const clients = { members: new Map(), failing: new Map(), writable: [], writers: 'any', write } as const;
   const isOutage = (now: number, more: Partial<Case> = {}) =>
     statusOf({ ...stopped, facts: { clients }, now, ...more }).isOutage === true;

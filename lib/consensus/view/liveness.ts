@@ -46,6 +46,9 @@ export interface NodeLiveness {
   readonly since?: Ms | undefined;
 }
 
+/** Whether we get nothing from a member that isn't known to be down. */
+export const isSilent = ({ state }: NodeLiveness): boolean => state === 'suspect' || state === 'unknown';
+
 /** The detector's verdicts, corrected by what members have reported since. */
 export interface MemberLiveness {
   isAlive(node: NodeId): boolean;

@@ -29,6 +29,8 @@ export interface ClientEvidence {
     readonly wasReached: boolean;
     /** Null: it hasn't failed for long enough. */
     readonly failure: Checked | null;
+    /** The members that have been silent at some time since the last write was sent. */
+    readonly silent: readonly NodeId[];
   } | null;
 }
 
@@ -80,6 +82,7 @@ export const createClientChecks = (
 ) => {
   const checks = new Map<NodeId, CheckLog>();
   const healths = new Map<NodeId, CheckLog>();
+  const silentAt = new Map<NodeId, Ms>();
   const writes = new CheckLog(2 * (limits?.intervalMs ?? 0) + (limits?.timeoutMs ?? 0));
   const logOf = (logs: Map<NodeId, CheckLog>, node: NodeId): CheckLog => {
     const log = logs.get(node) ?? new CheckLog(MEMBER_CURRENT_MS, logs === checks ? readIntervalMs : 0);
@@ -119,9 +122,10 @@ export const createClientChecks = (
     },
     /** Forgets all other members. */
     keep: (nodes: readonly NodeId[]): void => {
-      for (const logs of [checks, healths])
-        for (const node of logs.keys()) if (!nodes.includes(node)) logs.delete(node);
+      for (const byNode of [checks, healths, silentAt])
+        for (const node of byNode.keys()) if (!nodes.includes(node)) byNode.delete(node);
     },
+    noteSilence: (node: NodeId, now: Ms): void => void silentAt.set(node, now),
     /** A lost quorum explains why writes fail, so they must fail anew once it is back. */
     excuseWrites: (now: Ms): void => writes.excuse(now),
     /**
@@ -160,7 +164,14 @@ export const createClientChecks = (
         write:
           limits === undefined || last === null
             ? null
-            : { limits, last, recent, wasReached, failure: writes.failure(now) },
+            : {
+                limits,
+                last,
+                recent,
+                wasReached,
+                failure: writes.failure(now),
+                silent: nodes.filter((node) => (silentAt.get(node) ?? -Infinity) >= last.sentAt),
+              },
       };
     },
   };

@@ -3,7 +3,7 @@ import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Checked } from '../view/clients/check-log.ts';
-import { isUnanswered } from '../view/clients/client-checks.ts';
+import { isBroken, isUnanswered } from '../view/clients/client-checks.ts';
 import { isSilent } from '../view/liveness.ts';
 import type { ReportedFacts } from './facts.ts';
 import { leaderlessGroups } from './groups.ts';
@@ -57,8 +57,7 @@ const writeFault = (facts: ReportedFacts): Shown<'broken' | 'unreachable' | 'all
   const { last, recent, failure, wasReached, limits } = clients.write;
   // Clients reject that certificate too.
   if (wasReached && faultIn(last.error ?? '') === 'certificate-expired') return ['all-fail', errorOf(last)];
-  if (last.outcome === 'denied' || (last.outcome === 'unreachable' && !wasReached))
-    return ['broken', errorOf(last)];
+  if (isBroken(clients.write)) return ['broken', errorOf(last)];
   if (failure !== null && !mayBeShortCut(facts, failure)) {
     if (failure.outcome === 'unreachable' && (limits.address !== null || hiddenWriters(facts).length > 0))
       return ['unreachable', errorOf(failure)];

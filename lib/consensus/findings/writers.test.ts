@@ -15,6 +15,8 @@ interface Fault {
   readonly isHeard?: boolean;
   /** What a new client gets there meanwhile. Absent: nothing. */
   readonly read?: ClientResult;
+  /** What each write check gets, also before 0. */
+  readonly write?: ClientResult;
   readonly settings?: object;
   readonly isSlow?: boolean;
 }
@@ -32,6 +34,7 @@ const play = ({
   position = () => 100,
   isHeard = false,
   read = NO_ANSWER,
+  write,
   settings = {},
   isSlow,
 }: Fault): readonly Moment[] =>
@@ -40,8 +43,11 @@ const play = ({
     endMs: 35_000,
     settings,
     isSlow,
-    serve: ({ host }, tMs) =>
-      host === '10.77.0.1' && tMs >= 0 && primary(tMs) !== undefined ? read : { outcome: 'ok', did: 'read' },
+    serve: (target, tMs) => {
+      if (target.write !== null) return write ?? assert.fail();
+      const isAffected = target.host === '10.77.0.1' && tMs >= 0 && primary(tMs) !== undefined;
+      return isAffected ? read : { outcome: 'ok', did: 'read' };
+    },
     respond: (member, _target, tMs) => {
       const fault = member === 'n1' && tMs >= 0 ? primary(tMs) : undefined;
       if (fault !== undefined) return fault;
@@ -91,6 +97,17 @@ test('a primary that only its replicas hear is reported, but not as an outage', 
 test('it is also reported by a monitor that is slow, but hears those replicas', () => {
   const moments = play({ primary: () => BLOCKED, isHeard: true, isSlow: true });
   assert.ok(isReportedBy(moments, 'writer-unreachable', 25_000));
+});
+
+test('a write check that has never connected, as after a restart, doesn’t keep it from being reported', () => {
+  const moments = play({
+    primary: () => BLOCKED,
+    isHeard: true,
+    write: { outcome: 'unreachable', did: 'write', error: 'no connection in time' },
+    settings: { write_check: {}, basic_auth: { username: 'quorate', password: 'secret' } },
+  });
+  assert.ok(isReportedBy(moments, 'write-check-broken', 0));
+  assert.ok(isReportedBy(moments, 'writer-unreachable', 12_000));
 });
 
 test('a frozen primary is an outage, from its first unanswered request on', () => {

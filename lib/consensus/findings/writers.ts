@@ -2,6 +2,7 @@ import type { NodeId } from '#lib/model/clusters/node.ts';
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
 import type { Ms } from '#lib/model/time.ts';
 
+import { isBroken } from '../view/clients/client-checks.ts';
 import { lastedMs } from './facts.ts';
 import type { ReportedFacts } from './facts.ts';
 import { about } from './kind.ts';
@@ -64,7 +65,7 @@ const isOutOfReach = (facts: ReportedFacts, node: NodeId): boolean => {
 };
 
 const hasWriteResult = ({ clients }: ReportedFacts): boolean =>
-  clients?.write != null && clients.write.last.outcome !== 'denied';
+  clients?.write != null && !isBroken(clients.write);
 
 /**
  * The members that clients must reach to write, and that we can't. That their peers hear them says nothing about clients, since

@@ -61,6 +61,10 @@ export const hasSucceeded = ({ kind }: ProbeSpec['target'], answer: ProbeAnswer)
 export const isUnanswered = ({ outcome, error = '' }: ClientResult): boolean =>
   outcome === 'failed' && error.endsWith('no answer in time');
 
+/** Whether the write check says nothing about the cluster: it is denied, or its address may just be out of our reach. */
+export const isBroken = ({ last, wasReached }: NonNullable<ClientEvidence['write']>): boolean =>
+  last.outcome === 'denied' || (last.outcome === 'unreachable' && !wasReached);
+
 /** What a client would get, by a member's own word; null: the reading doesn't say. */
 const healthIn = ({ isServing, turnsAway }: Reading['fields']): ClientResult | null => {
   if (typeof turnsAway === 'string')

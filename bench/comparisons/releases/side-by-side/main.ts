@@ -70,7 +70,9 @@ const lineOf = ({ name, severity, cluster, node, summary, afterSeconds, isResolv
 /** The first page about each cluster. It also shows a false page that both builds sent. */
 const firstPages = (sent: readonly Sent[]): string =>
   [...Map.groupBy(sent, ({ severity, cluster }) => (severity === 'critical' ? cluster || 'Quorate' : ''))]
-    .flatMap(([cluster, [first]]) => (cluster === '' ? [] : `${cluster} ${first?.name} ${first?.afterSeconds} s`))
+    .flatMap(([cluster, [first]]) =>
+      cluster === '' ? [] : `${cluster} ${first?.name} ${first?.afterSeconds} s`,
+    )
     .toSorted()
     .join(', ') || 'none';
 

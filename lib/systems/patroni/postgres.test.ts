@@ -16,6 +16,10 @@ interface Story extends Pick<Simulation, 'serve' | 'killed' | 'settings'> {
   readonly state?: (member: string, tMs: Ms) => string;
   /** As `/cluster` shows it. */
   readonly lag?: number;
+  /** From 0 on, no packet of ours reaches this member. */
+  readonly blocked?: string;
+  /** From then on, `/cluster` is missing, which makes Quorate plan its requests anew. */
+  readonly replanAt?: Ms;
   readonly onRequest?: (authorization: string | null) => void;
 }
 
@@ -24,6 +28,8 @@ const play = ({
   position = () => 1,
   state = () => 'running',
   lag = 0,
+  blocked,
+  replanAt = Infinity,
   onRequest,
   ...rest
 }: Story) =>
@@ -34,6 +40,7 @@ const play = ({
     respond: (member, target, tMs) => {
       assert.ok(target.kind === 'http');
       onRequest?.(target.access.authorization);
+      if (member === blocked && tMs >= 0) return { afterMs: Infinity, accepted: false };
       const leads = member === holder(tMs);
       const members = ['n1', 'n2', 'n3']
         .filter((name) => tMs < (rest.killed?.[name] ?? Infinity))
@@ -52,6 +59,7 @@ const play = ({
       const own = { role: leads ? 'master' : 'replica', state: state(member, tMs), timeline: 1, xlog };
       const bodies: Record<string, object> = { '/leader': own, '/cluster': { members } };
       const { pathname } = new URL(target.url);
+      if (pathname === '/cluster' && tMs >= replanAt) return { outcome: 'http-status', status: 404 };
       return {
         status: pathname === '/leader' && !leads ? 503 : 200,
         body: JSON.stringify(bodies[pathname] ?? {}),
@@ -132,6 +140,31 @@ test('a stopped PostgreSQL isn’t blamed on the configuration store', () => {
       play({ state: (member, tMs) => (member === 'n1' && tMs > 0 ? state : 'running') }),
     );
     assert.deepEqual([sentence.code, why?.code, why?.params.nodes], ['verdict.no-primary', cause, 'n1']);
+  }
+});
+
+test('a replica that refuses the write check shows no outage while only the primary is out of reach', () => {
+  for (const leader of ['n1', 'n2', 'n3']) {
+    const moments = play({
+      holder: () => leader,
+      blocked: leader,
+      replanAt: 3000,
+      settings: { write_check: {} },
+      serve: ({ host, write }, tMs) => {
+        const did = write === null ? 'read' : 'write';
+        const isPrimary = host === `10.77.0.${leader[1]}`;
+        if (isPrimary && tMs >= 0) return { outcome: 'unreachable', did, error: 'no connection in time' };
+        return isPrimary || write === null
+          ? { outcome: 'ok', did }
+          : { outcome: 'failed', did, error: 'read-only' };
+      },
+    });
+    const kinds = moments.flatMap(({ cluster }) => cluster.status.findings ?? []).map(({ kind }) => kind);
+    assert.deepEqual(
+      new Set(kinds.filter((kind) => kind.startsWith('write-'))),
+      new Set(['write-unreachable']),
+      leader,
+    );
   }
 });
 

@@ -68,7 +68,7 @@ export const clientProbes = (
   members: readonly ProbedMember[],
   circumstances: Circumstances,
 ): ProbeSpec[] => {
-  const { leader, presumedLeader, isPrimary, known = (): Fields => ({}) } = circumstances;
+  const { leader, isPrimary, known = (): Fields => ({}) } = circumstances;
   const { name, scheme, writeCheck, readIntervalMs } = cluster;
   const database = cluster.database?.name ?? cluster.access.database;
   const { clients } = adapter;
@@ -145,12 +145,7 @@ export const clientProbes = (
     known(name, live.node).clientPort === 0 ||
     (clients?.hasOwnLogin !== true && known(name, live.node).members != null);
   const standIn = (writeCheck.address === null ? own : members).find(isStandIn);
-  // The result of the first counts, and a replica's refusal says nothing about a primary that we can't read.
-  const presumed = writers.find(
-    ({ node }) => clients?.writers === 'leader' && node === presumedLeader?.(name),
-  );
-  const first =
-    leading ?? presumed ?? writers[0] ?? (standIn && { node: standIn.live.node, address: standIn.address });
+  const first = leading ?? writers[0] ?? (standIn && { node: standIn.live.node, address: standIn.address });
   if (first === undefined) return checks;
   // A write of our own could stop the replication that a standby receives.
   if (reportsSources(adapter) && isPrimary?.(name) === false) return checks;
@@ -158,6 +153,7 @@ export const clientProbes = (
   const others = isAlone ? [] : writers.flatMap(({ node, address }) => (node === first.node ? [] : address));
   const write = {
     isLeader: leading !== undefined && writeCheck.address === null,
+    ...(clients?.writers === 'leader' && !isAlone && { seeksLeader: true as const }),
     others: others.slice(0, MAX_OTHERS),
     access: writeCheck.access,
     write: writeCheck,

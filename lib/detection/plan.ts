@@ -96,8 +96,6 @@ export interface Circumstances {
   /** Result of contacting the seeds of a cluster; null: none yet. */
   readonly found: (cluster: string) => Found | null;
   readonly leader: (cluster: string) => NodeId | null;
-  /** Its leader, or the last one while that is unknown. Absent: none. */
-  readonly presumedLeader?: (cluster: string) => NodeId | null;
   /** Whether a cluster is known to be no standby of another one. Absent: all are. */
   readonly isPrimary?: (cluster: string) => boolean;
   /** How an etcd cluster is read by its metrics; null or absent: it isn't. */

@@ -28,8 +28,6 @@ export const createPlanning = (
   let counted = new Set<string>();
   /** The leaders that the current plan was made with. */
   let leaders = new Map<ClusterId, NodeId | null>();
-  /** The same, but a leader stays until its cluster is known to have none or another. */
-  let presumed = new Map<ClusterId, NodeId | null>();
   const fallbacks = createFallbacks();
   const natsFallbacks = createNatsFallbacks();
   const retirements = createRetirements();
@@ -92,10 +90,6 @@ export const createPlanning = (
       staleAt = Infinity;
       isStale = false;
       leaders = new Map(groups.entries().map(([id, group]) => [id, group.status()?.leader?.node ?? null]));
-      const isUnread = (id: ClusterId): boolean => groups.get(id)?.status()?.leader?.state === 'unknown';
-      presumed = new Map(
-        leaders.entries().map(([id, node]) => [id, isUnread(id) ? (presumed.get(id) ?? null) : node]),
-      );
       const plan = planOf(retirements.removedFrom(config), {
         discovered,
         pushed: pushes.nodes(),
@@ -107,7 +101,6 @@ export const createPlanning = (
         fallbackOf: (cluster) => fallbacks.of(cluster) ?? natsFallbacks.of(cluster),
         found: (cluster) => found.get(cluster) ?? null,
         leader: (cluster) => leaders.get(cluster) ?? null,
-        presumedLeader: (cluster) => presumed.get(cluster) ?? null,
         isPrimary: (cluster) => groups.get(cluster)?.isPrimary() === true,
         departed: (cluster) => groups.get(cluster)?.memory.departures.departed() ?? new Set(),
         known: (cluster, node) => groups.get(cluster)?.known(node) ?? {},

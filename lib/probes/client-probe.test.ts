@@ -3,9 +3,10 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 
 import { OPEN_ACCESS } from '#lib/model/targets/access.ts';
-import { ClientResultSchema } from '#lib/model/targets/client-check.ts';
+import { ClientResultSchema, isUnanswered } from '#lib/model/targets/client-check.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { toHostPort } from '#lib/model/targets/host-port.ts';
+import type { ClientTarget } from '#lib/model/targets/probe-target.ts';
 import type { ProbeAnswer } from '#lib/model/targets/probe.ts';
 import { systemClock } from '#lib/runtime/clock.ts';
 import { createConnector } from '#lib/runtime/network/connector.ts';
@@ -15,18 +16,23 @@ import { readError } from './client-attempt.ts';
 import { createClientProber } from './client-probe.ts';
 
 /** The outcome of a write that has these outcomes at the members, in the order in which they are tried. */
-const outcomeOf = async (members: string, isLeader: boolean): Promise<string> => {
-  const outcomes = members.split(' ') as ClientResult['outcome'][];
+const outcomeOf = async (members: string, more: Partial<ClientTarget>): Promise<string> => {
+  const outcomes = members.split(' ') as (ClientResult['outcome'] | 'silent')[];
+  const resultAt = (port: number) => {
+    const outcome = outcomes[port - 1] ?? assert.fail();
+    return outcome === 'silent' ? ({ outcome: 'failed', error: 'no answer in time' } as const) : { outcome };
+  };
   const others = outcomes.slice(1).map((_, i) => toHostPort(`127.0.0.1:${i + 2}`));
-  const place = { host: '127.0.0.1', port: 1, isLeader, others, isTls: false, access: OPEN_ACCESS };
+  const place = { host: '127.0.0.1', port: 1, others, isTls: false, access: OPEN_ACCESS, ...more };
   const prober = createClientProber(
     { kind: 'client', system: 'any', ...place, write: WRITE, fallback: null },
-    async () => async (attempt) => ({ outcome: outcomes[attempt.target.port - 1] ?? assert.fail() }),
+    async () => async (attempt) => resultAt(attempt.target.port),
     () => assert.fail(),
     { clock: systemClock, connector: createConnector(), onReset: () => undefined },
   );
   const { result } = await new Promise<ProbeAnswer>((done) => void prober.probe(false, done));
-  return ClientResultSchema.parse(result).outcome;
+  const parsed = ClientResultSchema.parse(result);
+  return isUnanswered(parsed) ? 'silent' : parsed.outcome;
 };
 
 test('one member’s denial hides no failed write, unless that member leads', async () => {
@@ -43,8 +49,24 @@ test('one member’s denial hides no failed write, unless that member leads', as
     ['denied failed ok', 'ok', 'ok'],
   ] as const)
     assert.deepEqual(
-      [await outcomeOf(members, true), await outcomeOf(members, false)],
+      [await outcomeOf(members, { isLeader: true }), await outcomeOf(members, {})],
       [ifFirstLeads, otherwise],
+      members,
+    );
+});
+
+test('a replica’s refusal counts only once all members that may be the primary have answered', async () => {
+  for (const [members, withOneWriter, otherwise] of [
+    ['failed unreachable failed', 'unreachable', 'failed'],
+    ['failed failed silent', 'silent', 'failed'],
+    ['denied failed unreachable', 'unreachable', 'failed'],
+    ['failed failed failed', 'failed', 'failed'],
+    ['unreachable denied', 'denied', 'denied'],
+    ['failed unreachable ok', 'ok', 'ok'],
+  ] as const)
+    assert.deepEqual(
+      [await outcomeOf(members, { seeksLeader: true }), await outcomeOf(members, {})],
+      [withOneWriter, otherwise],
       members,
     );
 });

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
+import { isUnanswered } from '#lib/model/targets/client-check.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import { hostOf, portOf } from '#lib/model/targets/host-port.ts';
 import type { ClientTarget, ProbeTarget } from '#lib/model/targets/probe-target.ts';
@@ -95,15 +96,21 @@ const tryEach = async (request: ClientRequest, attempt: Attempt): Promise<Result
   return both.find(([first]) => isFinal(first)) ?? [...both[0], ...both[1]];
 };
 
-/** The result that says most about the cluster; by default the first. @param isLeader whether that is the leader's */
-const decisiveOf = (results: Results, isLeader: boolean): ClientResult | null => {
+const isUnheard = (result: ClientResult | null): boolean =>
+  result === null || result.outcome === 'unreachable' || isUnanswered(result);
+
+/** The result that says most about the cluster; by default the first. */
+const decisiveOf = (results: Results, { isLeader, seeksLeader }: ClientTarget): ClientResult | null => {
   const [first, ...others] = results.filter((result) => result !== null);
   if (first === undefined) return null;
   const failed = others.find(({ outcome }) => outcome === 'failed');
+  // Replicas refuse every write, which says nothing about a primary that only we may be unable to reach.
+  if (seeksLeader === true && (failed ?? first).outcome === 'failed' && results.some(isUnheard))
+    return [first, ...others].find(isUnheard) ?? null;
   // The first choice wasn't asked, and may well work although another member is gone.
   if (results[0] === null) return first.outcome === 'failed' ? first : (failed ?? null);
   // One member may deny what the others allow. But if the leader denies a write, their failures prove no outage.
-  if (first.outcome === 'denied') return isLeader ? first : (failed ?? first);
+  if (first.outcome === 'denied') return isLeader === true ? first : (failed ?? first);
   if (first.outcome !== 'unreachable' || failed !== undefined) return first;
   // A member that is gone says nothing about our credentials.
   return others.find(({ outcome }) => outcome === 'denied') ?? first;
@@ -154,7 +161,7 @@ export const createClientProber = (
   const ask = async (attempt: Attempt): Promise<ClientResult | null | undefined> => {
     const request = await (loaded ?? load());
     loaded ??= Promise.resolve(request);
-    return request && decisiveOf(await tryEach(request, attempt), target.isLeader === true);
+    return request && decisiveOf(await tryEach(request, attempt), target);
   };
   const check = async (attempt: Attempt): Promise<ClientResult | null> => {
     const { fallback } = target;

@@ -1,9 +1,10 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import { faultIn } from '#lib/model/clusters/stated-fault.ts';
+import { isUnanswered } from '#lib/model/targets/client-check.ts';
 import type { Ms } from '#lib/model/time.ts';
 
 import type { Checked } from '../view/clients/check-log.ts';
-import { isBroken, isUnanswered } from '../view/clients/client-checks.ts';
+import { isBroken } from '../view/clients/client-checks.ts';
 import { isSilent } from '../view/liveness.ts';
 import type { ReportedFacts } from './facts.ts';
 import { leaderlessGroups } from './groups.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '#lib/model/clusters/node.ts';
-import { WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
+import { isUnanswered, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ClientResult } from '#lib/model/targets/client-check.ts';
 import type { ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -7,7 +7,6 @@ import type { Ms } from '#lib/model/time.ts';
 import type { Adapter } from '../readings/adapter.ts';
 import { continued } from './blind-spots.ts';
 import type { Failing } from './blind-spots.ts';
-import { isUnanswered } from './clients/client-checks.ts';
 import { hasLogin } from './refused-logins.ts';
 
 /** A request to a member that has told us nothing for long. */

@@ -80,3 +80,7 @@ export const ClientResultSchema = z.object({
     .optional(),
 });
 export type ClientResult = Readonly<z.infer<typeof ClientResultSchema>>;
+
+/** Whether a server took the connection and then said nothing, as opposed to an error of its own. */
+export const isUnanswered = ({ outcome, error = '' }: ClientResult): boolean =>
+  outcome === 'failed' && error.endsWith('no answer in time');

@@ -122,6 +122,8 @@ export interface ClientTarget {
   readonly port: number;
   /** Whether the member at this address is known to lead. Absent: false. */
   readonly isLeader?: boolean;
+  /** Only the leader takes writes, and it may be at any of the addresses. */
+  readonly seeksLeader?: true;
   /** As in `Clients` of its system. */
   readonly storesNothing?: true;
   /** Where a client would turn next. */

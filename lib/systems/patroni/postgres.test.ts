@@ -143,29 +143,19 @@ test('a stopped PostgreSQL isn’t blamed on the configuration store', () => {
   }
 });
 
-test('a replica that refuses the write check shows no outage while only the primary is out of reach', () => {
-  for (const leader of ['n1', 'n2', 'n3']) {
-    const moments = play({
-      holder: () => leader,
-      blocked: leader,
-      replanAt: 3000,
-      settings: { write_check: {} },
-      serve: ({ host, write }, tMs) => {
-        const did = write === null ? 'read' : 'write';
-        const isPrimary = host === `10.77.0.${leader[1]}`;
-        if (isPrimary && tMs >= 0) return { outcome: 'unreachable', did, error: 'no connection in time' };
-        return isPrimary || write === null
-          ? { outcome: 'ok', did }
-          : { outcome: 'failed', did, error: 'read-only' };
-      },
-    });
-    const kinds = moments.flatMap(({ cluster }) => cluster.status.findings ?? []).map(({ kind }) => kind);
-    assert.deepEqual(
-      new Set(kinds.filter((kind) => kind.startsWith('write-'))),
-      new Set(['write-unreachable']),
-      leader,
-    );
-  }
+test('the write check looks for the primary at all members while that is out of reach', () => {
+  const tried = new Set<string>();
+  play({
+    holder: () => 'n2',
+    blocked: 'n2',
+    replanAt: 3000,
+    settings: { write_check: {} },
+    serve: ({ host, others, seeksLeader = false, write }, tMs) => {
+      if (write !== null && tMs > -10_000) tried.add([host, ...others, seeksLeader].join(' '));
+      return { outcome: 'ok', did: write === null ? 'read' : 'write' };
+    },
+  });
+  assert.deepEqual([...tried], ['10.77.0.2 false', '10.77.0.1 10.77.0.2:5432 10.77.0.3:5432 true']);
 });
 
 test('the REST API and PostgreSQL never get each other’s password', () => {

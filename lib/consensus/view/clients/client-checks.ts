@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '#lib/events/projection.ts';
 import type { NodeId } from '#lib/model/clusters/node.ts';
 import type { Reading } from '#lib/model/clusters/reading.ts';
-import { CLIENT_CHECK, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
+import { CLIENT_CHECK, isUnanswered, WRITE_ENDPOINT } from '#lib/model/targets/client-check.ts';
 import type { ClientResult, WriteCheck } from '#lib/model/targets/client-check.ts';
 import type { ProbeAnswer, ProbeSpec } from '#lib/model/targets/probe.ts';
 import type { Ms } from '#lib/model/time.ts';
@@ -56,10 +56,6 @@ export const resultOf = ({ result, isRepeated, error }: ProbeAnswer): ClientResu
 /** Whether a request has worked. A plain connection that stands in for a denied read hasn't. */
 export const hasSucceeded = ({ kind }: ProbeSpec['target'], answer: ProbeAnswer): boolean =>
   answer.outcome === 'ok' && (kind !== 'client' || resultOf(answer)?.error === undefined);
-
-/** Whether a server took the connection and then said nothing, as opposed to an error of its own. */
-export const isUnanswered = ({ outcome, error = '' }: ClientResult): boolean =>
-  outcome === 'failed' && error.endsWith('no answer in time');
 
 /** Whether the write check says nothing about the cluster: it is denied, or its address may just be out of our reach. */
 export const isBroken = ({ last, wasReached }: NonNullable<ClientEvidence['write']>): boolean =>

@@ -30,8 +30,8 @@ import { runTrial } from './trial.ts';
  * to standard error what the client and Quorate saw.
  *
  * `node bench/real/conformance/main.ts etcd --fault stalled-disk` runs the faults whose names begin so on one system, with Quorate from
- * source. `--built` uses the build. `--save` also stores the results for the manual, and the responses for `replay.long.test.ts`.
- * `--responses` only records again, without any Quorate, and takes the faults in the order of the arguments.
+ * source. `--built` uses the build. `--save` also stores the results for the manual, and the responses that `replay.long.test.ts`
+ * lacks. `--responses` only records again, without any Quorate, and takes the faults in the order of the arguments.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -128,11 +128,15 @@ const runSystem = async (file: string): Promise<boolean> => {
   }
   const { program = systemOf(system.id)?.name, variant } = system;
   const tried = `${program} ${versionOf(system)}${variant === undefined ? '' : `, ${variant}`}`;
-  if (values.responses && readResults().get(file)?.tried !== tried) {
+  const isSame = readResults().get(file)?.tried === tried;
+  if (values.responses && !isSame) {
     print([tried, 'skipped: the stored results aren’t of this version']);
     return false;
   }
-  const stored = values.responses ? readRecordings(file) : {};
+  const stored = isSame ? readRecordings(file) : {};
+  // A recorder costs as much as a third Quorate, so what `--responses` can replace is left to it.
+  const needsRecording = ({ name, isUnrecorded, asksQuorate }: Fault): boolean =>
+    values.save && isUnrecorded !== true && (stored[name] === undefined || asksQuorate === true);
   let isRight = true;
   let cluster: Cluster | null = null;
   for (const fault of chosen) {
@@ -148,7 +152,7 @@ const runSystem = async (file: string): Promise<boolean> => {
       } else {
         cluster ??= await startCluster(secured, values.built);
         const { outcome, recording, isHealthy } = await ('inject' in fault
-          ? runTrial(fault, cluster, values.save && fault.isUnrecorded !== true)
+          ? runTrial(fault, cluster, needsRecording(fault))
           : runLimitTrial(cluster));
         const gap = `${outcome.gapSeconds} s${outcome.isOutage ? ', an outage' : ''}`;
         print([tried, name, gap, cellOf(outcome.with), cellOf(outcome.without)]);

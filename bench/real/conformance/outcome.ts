@@ -20,6 +20,10 @@ export interface Notice {
   readonly summary: string;
 }
 
+/** The suite's certificates are short-lived. An alert that says so comes before the fault, and doesn't report its outage. */
+export const isAboutCertificate = ({ name, summary }: Notice): boolean =>
+  name.startsWith('Certificate') || (name === 'LimitImminent' && summary.includes('certificate'));
+
 /** The periods in which every write failed, in order. */
 export const gapsIn = (writes: readonly Write[]): Period[] => {
   const gaps: Period[] = [];
@@ -159,7 +163,7 @@ const findingOf = (expected: Expectations, course: Course, watched: Watched): Fi
   const outage = outageIn(course);
   const { from } = outage ?? period;
   const dueAt = from + ALERT_MS + lateMs;
-  const notices = watched.notices().filter(({ name }) => !name.startsWith('Certificate'));
+  const notices = watched.notices().filter((notice) => !isAboutCertificate(notice));
   const verdicts = watched.verdicts.filter(({ at }) => at >= period.from);
   const alert = firstCritical(notices, { from, to: period.to });
   // A write that began before a failover may hang on after it.

@@ -12,7 +12,7 @@ import type { Ms } from '#lib/model/time.ts';
 
 import { mountDisk } from './injections.ts';
 import { noticesOf, notifyAtOnce } from './notices.ts';
-import { criticalAt, isHealthy } from './outcome.ts';
+import { criticalAt, isAboutCertificate, isHealthy } from './outcome.ts';
 import type { Stop, Watched } from './outcome.ts';
 import type { LogLine } from './recording.ts';
 import { logFolderOf, startShipper } from './shipper.ts';
@@ -126,7 +126,7 @@ export const CALM_MS: Ms = 5000;
 const FLAPPING_MS: Ms = 300_000;
 
 const isQuiet = ({ notices }: Watched): boolean =>
-  criticalAt(notices(), Date.now()).every(({ name }) => name.startsWith('Certificate'));
+  criticalAt(notices(), Date.now()).every(isAboutCertificate);
 
 /** Waits until writes succeed, the verdicts are healthy and no critical alert fires. @returns whether that happened */
 export const becomesHealthy = async ({ operator, watchers }: Scene, withinMs: Ms): Promise<boolean> => {

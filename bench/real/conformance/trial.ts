@@ -7,7 +7,7 @@ import type { Ms } from '#lib/model/time.ts';
 import { systemOf } from '#lib/systems/registry.ts';
 
 import type { Fault } from './faults.ts';
-import { ALERT_MS, firstCritical, gapsIn, outcomeOf } from './outcome.ts';
+import { ALERT_MS, firstCritical, gapsIn, isAboutCertificate, outcomeOf } from './outcome.ts';
 import type { Expectations, Outcome } from './outcome.ts';
 import { startRecorder } from './recorder.ts';
 import type { Recording } from './recording.ts';
@@ -58,7 +58,13 @@ export const hold = async (
         watchers.every(({ notices }) => notices().some(({ name }) => name === fault.mustWarn))
       );
     const gap = gapsIn(operator.writes).at(-1) ?? { from: now, to: now };
-    const isReported = watchers.every(({ notices }) => firstCritical(notices(), gap) !== undefined);
+    const isReported = watchers.every(
+      ({ notices }) =>
+        firstCritical(
+          notices().filter((notice) => !isAboutCertificate(notice)),
+          gap,
+        ) !== undefined,
+    );
     return gap.to - gap.from > (isReported ? ALERT_MS + 2000 : LONGEST_MS);
   };
   await eventually('the outcome is clear', isClear);

@@ -411,18 +411,20 @@ void test('neither a former master nor a replica that the sentinels don’t know
   );
 });
 
+/** The first sentinel knows no other, and names the second server. */
+const ALONE = [
+  bulk(idOf(1)),
+  list([bulk(hostOf(2)), bulk('6379')]),
+  entry({ name: 'qm', ip: hostOf(2), port: '6379', ...pinged(300), 'config-epoch': '0' }),
+  list([]),
+  list([]),
+].join('');
+
 void test('a sentinel that comes back alone doesn’t replace the others, even if they list a former one', () => {
   const former = entry({ runid: idOf(9), ip: hostOf(1), port: '0', ...pinged(99_000) });
-  const alone = [
-    bulk(idOf(1)),
-    list([bulk(hostOf(2)), bulk('6379')]),
-    entry({ name: 'qm', ip: hostOf(2), port: '6379', ...pinged(300), 'config-epoch': '0' }),
-    list([]),
-    list([]),
-  ].join('');
   const { members, leader } = statusWith((i, isSentinel, body, tMs) => {
     if (!isSentinel || body.startsWith('sentinel_masters')) return body;
-    if (i === 1 && tMs > 5000) return alone;
+    if (i === 1 && tMs > 5000) return ALONE;
     // They don't learn of changes at the same time.
     if (i === 2 && tMs > 5000) return body;
     const peers = body.lastIndexOf('*2\r\n*');
@@ -430,6 +432,15 @@ void test('a sentinel that comes back alone doesn’t replace the others, even i
   });
   assert.ok(['sentinel2', 'sentinel3', 'redis1'].every((name) => members.some(({ node }) => node === name)));
   assert.equal(leader?.node, 'redis1');
+});
+
+void test('nor while the others are too slow to answer for a few seconds', () => {
+  const { members } = statusWith((i, isSentinel, body, tMs) => {
+    if (!isSentinel) return body;
+    if (i !== 1) return tMs > 8000 ? null : body;
+    return tMs > 10_000 && !body.startsWith('sentinel_masters') ? ALONE : body;
+  });
+  assert.ok(['sentinel2', 'sentinel3', 'redis1'].every((name) => members.some(({ node }) => node === name)));
 });
 
 void test('nor does one that meets the others again, but knows only one server', () => {

@@ -27,8 +27,8 @@ export interface Membership {
   isDisputedFor(ms: Ms, now: Ms): boolean;
 }
 
-/** How long members have for their first response before a minority may go on without them. */
-const FIRST_RESPONSE_MS: Ms = 10_000;
+/** How long members have for a response before a minority may go on without them. */
+const RESPONSE_MS: Ms = 10_000;
 
 /** A member publishes its name and client address when it first starts. */
 const isUnstarted = ({ name, urls, peerUrls, isLearner }: MemberSeen): boolean =>
@@ -89,12 +89,15 @@ export const createMembership = (
       );
     }).length >= majorityOf(roster.voters.length);
 
+  const isOnlyLate = (node: NodeId, now: Ms): boolean =>
+    reports.readError(node) === 'timeout' && now - (reports.reportedAt(node) ?? -Infinity) < RESPONSE_MS;
+
   /** Sentinels also list those that are long gone, so the ones that a roster leaves out needn't be a majority. */
-  const isOutnumbered = ({ voters }: Roster, fresh: readonly Statement[]): boolean => {
+  const isOutnumbered = ({ voters }: Roster, fresh: readonly Statement[], now: Ms): boolean => {
     const answering = roster.voters.filter(
       (node) =>
         fresh.find((each) => each.node === node)?.voters?.includes(node) ??
-        (reports.hasReported(node) && reports.readError(node) === null),
+        (reports.hasReported(node) && (reports.readError(node) === null || isOnlyLate(node, now))),
     );
     const dropped = answering.filter((node) => !voters.includes(node));
     return dropped.length > 0 && 2 * dropped.length >= answering.length;
@@ -107,8 +110,8 @@ export const createMembership = (
     if (!(QUORUM[rule].needsMajority || QUORUM[rule].hasSentinels) || !(isConfirmed || isRemembered))
       return next;
     if (next === roster) return QUORUM[rule].hasSentinels ? roster : grown(fresh, roster);
-    if (QUORUM[rule].hasSentinels && isOutnumbered(next, fresh)) return roster;
-    return isSecession(next, fresh, now - begunAt < FIRST_RESPONSE_MS) ? roster : next;
+    if (QUORUM[rule].hasSentinels && isOutnumbered(next, fresh, now)) return roster;
+    return isSecession(next, fresh, now - begunAt < RESPONSE_MS) ? roster : next;
   };
 
   const listOf = ({ node }: Statement): (readonly MemberSeen[])[] => {

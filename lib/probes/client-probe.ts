@@ -67,7 +67,9 @@ const tryOnce = async (request: ClientRequest, attempt: Attempt): Promise<Client
   const isPaused = outcome === 'denied' && (kind === 'handshake' || faultIn(error) !== 'certificate-expired');
   if (isPaused)
     attempts.refused(name, { kind, error, status: result.isLoginRefused ? 401 : null }, clock.mono());
-  else if (outcome === 'ok' || outcome === 'failed') attempts.accepted(name, outcome === 'failed');
+  // A read that was refused still counts as a connection, but it hasn't logged in.
+  else if (outcome === 'ok' || outcome === 'failed')
+    attempts.accepted(name, outcome === 'failed' || error !== '');
   return result;
 };
 

@@ -183,3 +183,11 @@ test('a rare request holds up no handshake, and a login for a minute at most', (
     assert.equal((often[9] ?? 0) - (often[8] ?? 0), longest, kind);
   }
 });
+
+test('a check that got through without logging in lets no new request try a refused login', () => {
+  const attempts = new Gate().attempts('a:1', null);
+  attempts.refused('read', { kind: 'login', error: 'no' }, 0);
+  attempts.accepted('connect', true);
+  assert.notEqual(attempts.standing('version', 100), null);
+  assert.equal(attempts.standing('connect', 100), null);
+});

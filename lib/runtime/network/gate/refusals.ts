@@ -42,6 +42,8 @@ export class Refusals {
   readonly #accepted = new Map<string, boolean>();
   /** By request, the one that has waited longest first. */
   readonly #refused = new Map<string, Refused>();
+  /** Those of the accepted requests that have shown that the login works. */
+  readonly #loggedIn = new Set<string>();
   readonly #hasWorked = new Set<string>();
   /** Shared by all requests whose login is refused. */
   #ofLogin = newRun();
@@ -51,7 +53,7 @@ export class Refusals {
     if (this.#refused.size === 0 || this.#accepted.has(request)) return null;
     const [next, first] = this.#refused.entries().find(([, { run }]) => run === this.#ofLogin) ?? [];
     // A new request would be refused like the others, unless the server accepts some.
-    const refused = this.#refused.get(request) ?? (this.#accepted.size === 0 ? first : undefined);
+    const refused = this.#refused.get(request) ?? (this.#loggedIn.size === 0 ? first : undefined);
     if (refused === undefined) return null;
     const { refusal, run } = refused;
     const ms = run.waits < 0 ? GLITCH.waitMs : waitMs(refusal.kind, run.waits + (refusal.skips ?? 0));
@@ -74,6 +76,7 @@ export class Refusals {
     const before = this.#refused.get(request);
     this.#accepted.set(request, hasFailed ? this.#accepted.get(request) === true : this.#refused.size > 0);
     this.#hasWorked.add(request);
+    if (!hasFailed) this.#loggedIn.add(request);
     this.#refused.delete(request);
     // The others may work again, too.
     if (before?.run === this.#ofLogin) this.reset();
@@ -90,6 +93,7 @@ export class Refusals {
     const isFirst = this.#refused.values().every((other) => other.run !== run);
     const isNewFault = wasException === true || (wasException === false && isFirst);
     this.#accepted.delete(request);
+    this.#loggedIn.delete(request);
     if (isNewFault && (kind === 'login' || kind === 'permission')) run.waits = -GLITCH.refusals;
     // A request that joins the others hasn't waited yet.
     else if (isFirst || before?.run === run) run.waits += 1;

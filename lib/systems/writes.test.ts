@@ -104,6 +104,19 @@ void test('Redis Cluster needs a majority of its masters, and a server for each 
   assert.match(String(fieldsIn(system('redis'), 'info', shards()(1, '', 0) ?? '').denial), /redis-cluster/);
 });
 
+void test('Redis Cluster is given time for a failover only if a replica can take over', () => {
+  const isOutage = (killed: readonly number[]) =>
+    simulate(system('redis-cluster'), {
+      port: 7000,
+      members: 6,
+      endMs: 15_000,
+      killed: Object.fromEntries(killed.map((i) => [`n${i}`, 0])),
+      respond: responding(shards()),
+    }).at(-1)?.cluster.status.isOutage === true;
+  assert.deepEqual([[1], [1, 5], [4, 5, 6], [1, 4]].map(isOutage), [false, false, false, true]);
+  assert.equal(verdicts('redis-cluster', 6, [1, 4], shards())[1], 'at-risk 0 refuses some lostshard');
+});
+
 void test('etcd at its quota accepts no writes', () => {
   const respond: Respond = (i, request, tMs) =>
     request.endsWith('/status')

@@ -18,6 +18,7 @@ export const REFUSALS = {
   clusterdown: 'writer',
   resources: 'all',
   shard: 'some',
+  lostshard: 'some',
   flood: 'some',
   creation: 'some',
   maxshards: 'some',

@@ -48,6 +48,7 @@ export const rules = [
     'loading',
     'clusterdown',
     'shard',
+    'lostshard',
     'slots',
   ]),
 ];

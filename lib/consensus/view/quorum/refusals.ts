@@ -1,4 +1,4 @@
-import type { QuorumRule } from '#lib/model/clusters/node.ts';
+import type { NodeId, QuorumRule } from '#lib/model/clusters/node.ts';
 import { QUORUM } from '#lib/model/clusters/quorum-rules.ts';
 import { REFUSALS } from '#lib/model/clusters/write-refusal.ts';
 import type { Refusal } from '#lib/model/clusters/write-refusal.ts';
@@ -20,12 +20,18 @@ export const refusalOf = (
   const rivals = QUORUM[rule].isSelfDeclared ? otherPrimaries(leader.node, [...statedBy.values()]) : [];
   const writers =
     rules.shards?.map(({ writer }) => writer) ?? (leader.node === null ? read : [leader.node, ...rivals]);
-  const living = writers.filter((node) => statedBy.has(node) || stateOf(node) !== 'down');
+  const isLiving = (node: NodeId): boolean => statedBy.has(node) || stateOf(node) !== 'down';
+  const living = writers.filter(isLiving);
   const reasons = living.flatMap((node) => {
     const reason = statedBy.has(node) ? rules.refusalOf(node) : null;
     return reason !== null && REFUSALS[reason] === 'writer' ? [reason] : [];
   });
-  const [reason] = reasons;
+  const maySucceed = (node: NodeId): boolean => isLiving(node) && statedBy.get(node)?.standby !== 'unfit';
+  // The other reasons of a dead master end with its failover, and are given time for that.
+  const isShardLost = rules.shards?.some(
+    ({ writer, replicas }) => !isLiving(writer) && !replicas.some(maySucceed),
+  );
+  const reason = isShardLost === true ? 'lostshard' : reasons[0];
   // A leader that we can't see may accept writes.
   if (reason !== undefined && reasons.length === living.length && leader.state !== 'unknown')
     return { reason, writes: 'all' };

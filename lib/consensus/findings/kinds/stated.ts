@@ -89,7 +89,8 @@ export const STATED_FAULTS = {
     next: (subjects) => message('next.connection-limit', naming(subjects)),
   }),
   hangs: directCause({
-    meaning: 'A member takes connections and its peers report it as connected, but it doesn’t respond to requests.',
+    meaning:
+      'A member takes connections and its peers report it as connected, but it doesn’t respond to requests.',
     basis: 'measured',
     find: reported(({ nodes, liveness }) =>
       about(nodes.filter(({ node }) => liveness(node).withheld && liveness(node).accepts === true)),

@@ -550,6 +550,36 @@ const found = (kind: string, effect: string) => ({
   findings: [{ kind, effect, subjects: [], since: START }],
 });
 
+test('a crash stays the cause if the member starts slowly, but gives way to what explains it', () => {
+  const params = { nodes: 'kv-1', count: 1, sinceAt: '2026-01-01T00:00:00.000Z' };
+  const causeAfter = (status: Partial<NodeStatus>, diagnosed: Text) => {
+    const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
+    const diagnose = (text: Text): void => {
+      amend(projection, 'kv', { diagnosis: { since: START, nodes: ['kv-1'], news: [text], next: null } });
+      pass(5);
+    };
+    setNode('kv-1', 'down');
+    setLevel('kv', 'degraded');
+    diagnose(message('cause.process-gone.refused', params));
+    projection.nodes.set('kv-1', { ...(projection.nodes.get('kv-1') ?? assert.fail()), ...status });
+    diagnose(diagnosed);
+    setNode('kv-1', 'up');
+    setLevel('kv', 'healthy');
+    pass(1);
+    return wholeOf(projection)[2];
+  };
+  const crash = 'kv-1 went down (connection refused) at T.';
+  // Until a connection is accepted, a timeout may also mean that its host is gone.
+  assert.equal(causeAfter({}, message('cause.silent', params)), crash);
+  const failure = { kind: 'restarted', error: 'no answer since its port opened again' } as const;
+  assert.equal(causeAfter({ failure }, message('cause.errors', params)), crash);
+  assert.equal(causeAfter({ state: 'suspect' }, message('cause.frozen', params)), crash);
+
+  assert.equal(causeAfter({}, message('cause.process-gone.memory', params)), 'kv-1 ran out of memory at T.');
+  assert.equal(causeAfter({}, message('cause.host-gone', params)), 'kv-1 became unreachable at T.');
+  assert.equal(causeAfter({}, message('cause.unstable', params)), 'kv-1 began to fail again and again at T.');
+});
+
 test('lost data stays in the title, whatever comes after it', () => {
   const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
   setLevel('kv', 'at-risk');

@@ -126,13 +126,29 @@ export interface Moment {
   readonly summary: Summary;
   /** The cause in sentences that need no title. */
   readonly news: readonly Text[];
-  /** Lost data counts most, then outages, then the number of failed nodes, then whether the cause is known. */
+  /** An incident that has ended is told by its last moment of the greatest weight. */
   readonly weight: number;
   /** The host, rack or zone that explains it. */
   readonly place?: ReturnType<typeof placeState>;
   /** All places that have failed. */
   readonly causes?: readonly RecordedCause[];
 }
+
+/** A diagnosis may only say that a node is silent, and leave open why. */
+const isCauseKnown = ({ cluster, cause }: Part): boolean =>
+  (cluster.diagnosis !== undefined && cause.every(({ code }) => code !== 'cause.silent')) ||
+  causesIn(cluster).some(isDirect);
+
+/**
+ * Lost data counts most, then outages, then the number of failed nodes, then whether the cause is known. Crashes break a tie,
+ * because a process that is started again may be silent or fail its checks for a while.
+ */
+const weightOf = (parts: readonly Part[], nodes: readonly NodeStatus[], isKnown: boolean): number =>
+  1e9 * parts.filter(({ harm }) => harm === 'data').length +
+  1e6 * parts.filter(hasStopped).length +
+  2 * nodes.length +
+  Number(isKnown) +
+  nodes.filter(isCrashed).length / (nodes.length + 1);
 
 /** For an incident in which whole places have failed. Each cluster counts for the first place that it has a node in. */
 const placeMoment = (
@@ -245,11 +261,7 @@ export const momentOf = (
     ...subjectsOf('node', nodes),
   ];
   const [place, ...otherPlaces] = places;
-  const isKnown =
-    place !== undefined || worst.cluster.diagnosis !== undefined || causesIn(worst.cluster).some(isDirect);
-  const damaged = parts.filter(({ harm }) => harm === 'data');
-  const weight =
-    1e9 * damaged.length + 1e6 * parts.filter(hasStopped).length + 2 * nodes.length + Number(isKnown);
+  const weight = weightOf(parts, nodes, place !== undefined || isCauseKnown(worst));
   const ownImpact = clusterImpact(worst.cluster, (id) => projection.nodes.get(id));
   const told = { title: worst.title, impact: [...ownImpact, ...impactOn(others)], subjects };
 

@@ -580,6 +580,23 @@ test('a crash stays the cause if the member starts slowly, but gives way to what
   assert.equal(causeAfter({}, message('cause.unstable', params)), 'kv-1 began to fail again and again at T.');
 });
 
+test('a cause keeps its time if the member that fails of it crashes later', () => {
+  const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
+  const why = message('why.disk-full', { nodes: 'kv-1', count: 1, named: 'yes' });
+  setNode('kv-1', 'down');
+  const crashed = projection.nodes.get('kv-1') ?? assert.fail();
+  projection.nodes.set('kv-1', { ...crashed, failure: { kind: 'answer', error: 'no space left on device' } });
+  setLevel('kv', 'degraded');
+  amend(projection, 'kv', {
+    findings: [{ kind: 'disk-full', effect: 'weakens', subjects: ['kv-1'], since: START, why }],
+  });
+  pass(300);
+  projection.nodes.set('kv-1', crashed);
+  pass(5);
+  const { worst } = projection.incidents.get('1') ?? assert.fail();
+  assert.deepEqual([worst?.news[0]?.code, worst?.since], ['why.disk-full', START]);
+});
+
 test('lost data stays in the title, whatever comes after it', () => {
   const { projection, setNode, setLevel, pass } = createProjection({ kv: KV });
   setLevel('kv', 'at-risk');

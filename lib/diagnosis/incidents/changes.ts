@@ -83,6 +83,8 @@ const continued = (
   const { worst } = incident;
   // After a repair, its consequences last a moment longer.
   const isAftermath = moment.weight === worst?.weight && outranks(worst.news[0], moment.news[0]);
+  // The fraction of a weight only breaks ties, so it begins no new worst moment.
+  const worstSince = worst && Math.trunc(moment.weight) === Math.trunc(worst.weight) ? worst.since : at;
   const isGrave = troubles.some(({ cluster }) => cluster === null || harmsClients(effectOf(cluster)));
   const clusters = union(
     incident.clusters,
@@ -103,10 +105,7 @@ const continued = (
     ),
     news: moment.news,
     next: summary.next,
-    worst:
-      moment.weight < (worst?.weight ?? 0) || isAftermath
-        ? worst
-        : { ...moment, since: moment.weight === worst?.weight ? worst.since : at },
+    worst: moment.weight < (worst?.weight ?? 0) || isAftermath ? worst : { ...moment, since: worstSince },
     outages,
   };
   return { ...updated, summary: withPastHarm(summary, updated, (id) => projection.clusters.get(id), place) };
